@@ -2,6 +2,7 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, query, send } from "../page/form.js";
+import { choice } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { cell, head } from "../page/parts.js";
 import { number, t } from "../page/text.js";
@@ -11,7 +12,7 @@ const SHOWN_LINES = 5;
 const LISTS = ["devices", "users", "groups", "conditions"];
 
 /** @typedef {"devices" | "users" | "groups" | "conditions"} List */
-/** @typedef {{name: string, position: number, devices: string[], users: string[], groups: string[], conditions: string[], version: string}} DeviceGroup */
+/** @typedef {{name: string, position: number, devices: string[], users: string[], groups: string[], conditions: string[], totp: string, version: string}} DeviceGroup */
 
 /** @param {string} name */
 const entered = (name) => /** @type {HTMLInputElement} */ ($(`ask-${name}`)).value;
@@ -41,6 +42,7 @@ function edit(group, done) {
     h("div", { class: "form" },
       !group && field("ask-name", "aaa.name", { required: true, maxlength: 200 }),
       field("ask-position", "policy.position", { type: "number", min: 1, max: 1000, value: group?.position ?? "" }, "policy.position-hint"),
+      choice("ask-totp", "policy.totp", ["auto", "required", "exempt"].map((mode) => [mode, t(`policy.totp-${mode}`)]), group?.totp),
       area("devices", true)),
     h("fieldset", {}, h("legend", {}, t("policy.admits")), h("p", { class: "label" }, t("policy.admits-hint")),
       h("div", { class: "form" }, LISTS.slice(1).map((list) => area(list, false)))),
@@ -48,6 +50,7 @@ function edit(group, done) {
     const position = Number(entered("position"));
     const body = {
       ...Object.fromEntries(LISTS.map((list) => [list, entered(list).split("\n")])),
+      totp: entered("totp"),
       position: position && position !== group?.position ? position : null,
     };
     await (group ? send("PUT", query("aaa/device-group", { name: group.name }), { ...body, version: group.version })
@@ -88,7 +91,8 @@ export function deviceGroups(groups, done) {
       head("policy.position", "aaa.name", "policy.list-devices", "policy.admits", ...(change ? ["aaa.do"] : [])),
       h("tbody", {}, groups.map((one) => h("tr", {},
         cell("policy.position", number(one.position)), cell("aaa.name", one.name),
-        cell("policy.list-devices", one.devices.length > 0 ? lines(one.devices) : "–"), cell("policy.admits", admitted(one)),
+        cell("policy.list-devices", one.devices.length > 0 ? lines(one.devices) : "–"), cell("policy.admits", admitted(one),
+          one.totp !== "auto" && h("div", { class: "label" }, `${t("policy.totp")}: ${t(`policy.totp-${one.totp}`)}`)),
         change && cell("aaa.do", h("div", { class: "deeds" },
           button("aaa.change", "change", () => edit(one, done)), button("aaa.remove", "remove", () => remove(one, done)))))))),
     change && h("p", { class: "actions" }, button("policy.add-device-group", "add", () => edit(null, done))));

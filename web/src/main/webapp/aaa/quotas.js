@@ -1,7 +1,8 @@
 // The use of one user's quotas, the quotas of groups, and IP pools.
 
 import { h } from "../page/dom.js";
-import { actions, button, card, get, mark, openListing, small, table } from "../page/listing.js";
+import { field, form, query, send } from "../page/form.js";
+import { actions, button, card, choice, get, mark, openListing, small, table } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { sortable } from "../page/sorting.js";
 import { bytes, duration, minute, t } from "../page/text.js";
@@ -11,7 +12,7 @@ import { addRange, poolsCard, removeRange, showLeases } from "./pools.js";
 /**
  * @typedef {import("./limits.js").Limits} Limits
  * @typedef {{attribute: string, measure: string, limit: number, used: number, resets: string | null}} QuotaUsage
- * @typedef {{user: string, access: string, quotas: QuotaUsage[], monthSeconds: number, monthInput: number, monthOutput: number}} Usage
+ * @typedef {{user: string, access: string, quotas: QuotaUsage[], monthSeconds: number, monthInput: number, monthOutput: number, renewed: ?string}} Usage
  */
 
 /** The daemon learns of a change within a second. */
@@ -56,14 +57,35 @@ function use({ attribute, measure, limit, used }) {
 }
 
 /** @param {Usage} usage */
-function usageCard({ user, access, quotas, monthSeconds, monthInput, monthOutput }) {
+function usageCard({ user, access, quotas, monthSeconds, monthInput, monthOutput, renewed }) {
   return h("section", { class: "card", id: "usage", "aria-label": user }, h("h2", {}, user),
     !model.own && small(t("quota.not-local")),
     access !== "FULL" && h("p", {}, mark("warn", t(`quota.${access}`))),
     table(quotas, "quota.none", ["quota.quota", (/** @type {QuotaUsage} */ one) => quotaName(one.attribute)], ["pool.use", use],
       ["quota.resets", (/** @type {QuotaUsage} */ one) => one.resets ? minute(one.resets) : "–"]),
     h("p", {}, t("quota.month", { time: duration(monthSeconds), down: bytes(monthOutput), up: bytes(monthInput) })),
-    actions(model.own && may("aaa.users.change") && button("quota.edit-own", "user")));
+    renewed && small(t("quota.renewed", { at: minute(renewed) })),
+    actions(may("aaa.users.change") && [quotas.length > 0 && [button("quota.top-up", "top-up"), button("quota.renew", "renew")], model.own && button("quota.edit-own", "user")]));
+}
+
+/** @param {Usage} usage */
+function topUp({ user, quotas }) {
+  const first = quotas.find((one) => one.used >= one.limit) ?? quotas[0];
+  form(`${t("quota.top-up")}: ${user}`, [h("p", {}, t("quota.top-up-why")), h("div", { class: "form" },
+    choice("ask-quota", "quota.quota", quotas.map((one) => [one.attribute, quotaName(one.attribute)]), first.attribute),
+    field("ask-amount", "quota.amount", { required: true, maxlength: 40 }, "quota.amount-hint"))],
+  t("quota.top-up"), async () => {
+    await send("POST", query("aaa/usage/top-ups", { name: user }), { attribute: valueOf("ask-quota"), amount: valueOf("ask-amount") });
+    await again();
+  }, "ask-amount");
+}
+
+/** @param {string} name */
+function renew(name) {
+  form(`${t("quota.renew")}: ${name}`, [h("p", {}, t("quota.renew-why"))], t("quota.renew"), async () => {
+    await send("POST", query("aaa/usage/renewals", { name }));
+    await again();
+  });
 }
 
 /** @param {Limits[]} groups */
@@ -100,6 +122,8 @@ const act = openListing({
   clicks: {
     "user": () => act(() => openLimits("user", model.own, settled)),
     "group": (/** @type {string} */ name) => act(() => openLimits("group", model.groups?.find((one) => one.name === name) ?? null, settled)),
+    "top-up": () => model.usage && topUp(model.usage),
+    "renew": () => renew(model.name),
     "leases": (/** @type {string} */ name) => act(() => showLeases(name)),
     "add-range": (/** @type {string} */ name) => addRange(name, again),
     "remove-range": (/** @type {string} */ name) => removeRange(name, again),

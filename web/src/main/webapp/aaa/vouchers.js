@@ -13,7 +13,7 @@ import { openLimits, quotaText, valueOf } from "./limits.js";
 /**
  * @typedef {import("./limits.js").Limits} Limits
  * @typedef {{id: number, plan: string, title: string | null, count: number, expires: string | null, created: string, creator: string}} Batch
- * @typedef {{name: string, state: string, firstUse: string | null, seconds: number, bytes: number}} Voucher
+ * @typedef {{name: string, state: string, firstUse: string | null, seconds: number, bytes: number, online: boolean}} Voucher
  * @typedef {{batch: Batch, vouchers: Voucher[]}} Details
  * @typedef {{name: string, code: string, quotas: import("./limits.js").Quota[], expires: string | null}} Card
  */
@@ -28,6 +28,7 @@ const model = {
   plans: /** @type {Limits[]} */ ([]),
   details: /** @type {Details | null} */ (null),
   cards: /** @type {Card[] | null} */ (null),
+  combined: false,
   silent: null,
   problem: null,
 };
@@ -73,7 +74,8 @@ function detailsCard({ batch, vouchers }) {
       change && vouchers.some(revocable) && button("voucher.revoke-all", "revoke"), change && button("voucher.delete", "delete")),
     sortable(table(vouchers, "voucher.none",
       ["voucher.name", (/** @type {Voucher} */ one) => h("a", { href: query("quotas.html", { name: one.name }) }, one.name)],
-      ["quota.state", (/** @type {Voucher} */ one) => mark(one.state === "ACTIVE" ? "good" : "quiet", t(`voucher.${one.state}`))],
+      ["quota.state", (/** @type {Voucher} */ one) => one.online && one.state !== "ACTIVE"
+        ? mark("warn", t("voucher.still-online", { state: t(`voucher.${one.state}`) })) : mark(one.state === "ACTIVE" ? "good" : "quiet", t(`voucher.${one.state}`))],
       ["voucher.first-use", (/** @type {Voucher} */ one) => one.firstUse ? sortBy(Date.parse(one.firstUse), minute(one.firstUse)) : "–"],
       ["quota.of-Session", (/** @type {Voucher} */ one) => one.firstUse ? sortBy(one.seconds, duration(one.seconds)) : "–"],
       ["quota.of-Octets", (/** @type {Voucher} */ one) => one.firstUse ? sortBy(one.bytes, bytes(one.bytes)) : "–"],
@@ -87,10 +89,11 @@ function detailsCard({ batch, vouchers }) {
 function printout(batch, cards) {
   return [
     h("section", { class: "card print-tools", "aria-label": batchName(batch) }, h("h2", {}, batchName(batch)), h("p", {}, t("voucher.secret")),
-      actions(button("voucher.print-now", "print", "", "main"), button("voucher.back", "back"))),
+      actions(button("voucher.print-now", "print", "", "main"), button(model.combined ? "voucher.two-fields" : "voucher.one-field", "combine"), button("voucher.back", "back"))),
     h("ul", { class: "vouchers" }, cards.map(({ name, code, quotas, expires }) => h("li", {},
       batch.title && h("strong", {}, batch.title),
-      h("dl", {}, h("dt", {}, t("voucher.name")), h("dd", { class: "mono" }, name), h("dt", {}, t("voucher.code")), h("dd", { class: "mono" }, code)),
+      h("dl", {}, !model.combined && [h("dt", {}, t("voucher.name")), h("dd", { class: "mono" }, name)],
+        h("dt", {}, t("voucher.code")), h("dd", { class: "mono" }, model.combined ? `${name}-${code}` : code)),
       quotas.map((quota) => small(quotaText(quota))), expires && small(t("voucher.until", { day: day(expires) })))))];
 }
 
@@ -146,6 +149,7 @@ const act = openListing({
     })),
     cards: () => act(async () => { model.cards = await send("POST", `${batchPath}/printouts`); }),
     print: () => window.print(),
+    combine: () => act(() => { model.combined = !model.combined; }),
     back: () => act(read),
     export: () => act(() => download(`${batchPath}/codes`, "text/csv", `vouchers-${batchId}.csv`)),
     revoke,

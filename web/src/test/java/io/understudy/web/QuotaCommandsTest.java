@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -172,6 +173,8 @@ class QuotaCommandsTest {
         assertEquals("'=1+1", rows.get(0)[2]);
         String code = rows.get(0)[1];
         command.awaitLogin(first, code, true);
+        command.awaitLogin(first.toUpperCase(Locale.ROOT), code.toUpperCase(Locale.ROOT), true);
+        command.awaitLogin(rows.get(0)[6].strip(), "any", true);
         command.awaitLogin(first, rows.get(1)[1], false);
 
         command.run("aaa quotas set --group pass --quota Max-All-Octets=1MB");
@@ -193,10 +196,9 @@ class QuotaCommandsTest {
         command.run(2, "", "aaa vouchers revoke " + id);
         command.run("aaa vouchers revoke " + id + " " + first);
         command.awaitLogin(first, code, false, "lets nobody in");
-        assertEquals(
+        radius.awaitValue(
                 first,
-                radius.query(
-                        "SELECT string_agg(username, ',') FROM understudy_session_order JOIN radacct ON radacctid = session"));
+                "SELECT string_agg(DISTINCT username, ',') FROM understudy_session_order JOIN radacct ON radacctid = session");
         command.awaitLogin(rows.get(4)[0], rows.get(4)[1], true);
 
         String recorded =
@@ -208,6 +210,29 @@ class QuotaCommandsTest {
                 "0",
                 radius.query(
                         "SELECT count(*) FROM (SELECT username FROM radcheck UNION ALL SELECT username FROM radusergroup UNION ALL SELECT username FROM understudy_voucher) t WHERE username LIKE 'v%'"));
+    }
+
+    @Test
+    void aQuotaIsToppedUpRenewedAndNotInherited() throws Exception {
+        command.run(
+                "radius quotas set --group rooms --quota Max-All-Octets=1GB --quota Expire-After=1d");
+        command.run(0, "secret", "radius users add room12 --groups rooms");
+        addSession("room12@hotel", 3_000_000_000L);
+        command.awaitLogin("room12", "secret", false, "Max-All-Octets");
+        assertContains(command.run(1, "", "radius quotas top-up room12 5"), "Expire-After");
+        assertContains(command.run(1, "", "radius quotas renew room13"), "no quota");
+        assertContains(command.run("radius quotas top-up room12 2GB"), "3.0 GB 5.0 GB");
+        command.awaitLogin("room12", "secret", true);
+
+        command.run("radius quotas renew room12");
+        radius.query(
+                "UPDATE radacct SET acctoutputoctets = 4200000000, acctupdatetime = now() WHERE username = 'room12@hotel'");
+        awaitOutput("radius quotas show room12", "1.2 GB 1.0 GB");
+
+        radius.query("UPDATE radacct SET acctstoptime = now() WHERE username = 'room12@hotel'");
+        command.run("radius users remove room12");
+        command.run(0, "other", "radius users add room12 --groups rooms");
+        command.awaitLogin("room12", "other", true, "Session-Timeout = 86400");
     }
 
     @Test

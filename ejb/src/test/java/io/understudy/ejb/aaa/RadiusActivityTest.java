@@ -88,8 +88,10 @@ class RadiusActivityTest extends RadiusBeans {
         assertFalse(first.sessions().get(0).silent());
         assertTrue(first.sessions().get(1).silent());
         assertEquals("10.0.8.4", first.sessions().get(0).device());
-        devices.create(new NasRequest("10.0.8.0/24", "floor-2", null, null, "secret", null, null));
-        devices.create(new NasRequest("10.0.0.0/8", "campus", null, null, "secret", null, null));
+        devices.create(
+                new NasRequest("10.0.8.0/24", "floor-2", null, null, "secret", null, null, null));
+        devices.create(
+                new NasRequest("10.0.0.0/8", "campus", null, null, "secret", null, null, null));
         assertEquals(
                 "floor-2",
                 sessions.listOpen("Campus", SortOrder.of("-since"), "", 5)

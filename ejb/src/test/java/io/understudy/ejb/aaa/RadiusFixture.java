@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.understudy.aaa.control.RadiusControl;
 import io.understudy.aaa.pool.PoolRepository;
-import io.understudy.aaa.quota.QuotaTables;
 import io.understudy.aaa.server.RadiusServer;
 import io.understudy.aaa.server.RadiusSettings;
 import io.understudy.aaa.store.RadiusTables;
@@ -54,7 +53,7 @@ public final class RadiusFixture implements AutoCloseable {
                         SecretEncryption.OWN);
         maintenance.run();
         maintenance.close();
-        WritableCopy quotas = QuotaTables.writable(postgres::place);
+        WritableCopy quotas = RadiusTables.writable(postgres::place);
         Connection connection = quotas.connect();
         PoolRepository.createTables(connection);
         connection.commit();

@@ -289,7 +289,8 @@ class RadiusImportTest extends RadiusBeans {
 
     @Test
     void aDeviceImportMatchesAnySpellingOfARangeAndIsUndone() throws Exception {
-        devices.create(new NasRequest("2001:db8::/32", "old", null, "yes", "secret", null, null));
+        devices.create(
+                new NasRequest("2001:db8::/32", "old", null, "yes", "secret", null, null, null));
         String names = "SELECT string_agg(shortname, ' ' ORDER BY id) FROM nas";
         String csv = "address,name,secret\n2001:DB8:0::/32,renamed,\n10.0.0.1,new,secret\n";
         SheetReport report = importSheet("devices", csv, "li.wei", "", "");

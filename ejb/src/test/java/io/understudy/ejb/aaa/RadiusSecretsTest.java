@@ -31,12 +31,13 @@ class RadiusSecretsTest extends RadiusBeans {
     @Test
     void aSecretIsNeverInTheOpen() throws Exception {
         NasRequest request =
-                new NasRequest("10.0.8.0/24", "floor-2", null, null, "its secret", null, null);
+                new NasRequest(
+                        "10.0.8.0/24", "floor-2", null, null, "its secret", null, null, null);
         long id = devices.create(request).id();
         String stored = radius.query("SELECT secret FROM nas");
         assertFalse(stored.contains("its secret"));
         devices.update(
-                id, new NasRequest("10.0.8.0/24", "floor-3", "h3c", "yes", null, null, null));
+                id, new NasRequest("10.0.8.0/24", "floor-3", "h3c", "yes", null, null, null, null));
         assertEquals(stored, radius.query("SELECT secret FROM nas"));
         assertThrows(ServiceException.class, () -> devices.create(request), "the address is taken");
         assertEquals(
@@ -111,13 +112,14 @@ class RadiusSecretsTest extends RadiusBeans {
     @Test
     void secretsOfOtherToolsAreEncryptedOnlyOnRequestAndCanBeDecrypted() throws Exception {
         users.create(user("ann", "password", null));
-        devices.create(new NasRequest("10.0.0.1", null, null, null, "console", null, null));
+        devices.create(new NasRequest("10.0.0.1", null, null, null, "console", null, null, null));
         radius.query(
                 "INSERT INTO nas (id, nasname, shortname, type, secret) VALUES"
                         + " (901, '10.0.0.2', 'b', 'other', 'foreign'),"
                         + " (902, '10.0.0.3', 'c', 'understudy', 'pushed')");
         assertEquals("foreign", readableWith(SecretEncryption.read(Optional.empty(), true)));
-        devices.update(901, new NasRequest("10.0.0.2", "b", null, null, "foreign-2", null, null));
+        devices.update(
+                901, new NasRequest("10.0.0.2", "b", null, null, "foreign-2", null, null, null));
         assertEquals("foreign-2", readableWith(SecretEncryption.OWN));
         assertNull(readableWith(SecretEncryption.ALL));
         assertEquals("console foreign-2 password pushed", readableWith(SecretEncryption.NONE));
@@ -147,9 +149,10 @@ class RadiusSecretsTest extends RadiusBeans {
     @Test
     void aChangedSecretIsAnEditConflict() throws Exception {
         NetworkDevice opened =
-                devices.create(new NasRequest("10.0.0.1", "a", null, null, "first", null, null));
+                devices.create(
+                        new NasRequest("10.0.0.1", "a", null, null, "first", null, null, null));
         NasRequest request =
-                new NasRequest("10.0.0.1", "a", null, null, "second", null, opened.version());
+                new NasRequest("10.0.0.1", "a", null, null, "second", null, opened.version(), null);
         NetworkDevice saved = devices.update(opened.id(), request).after();
         assertEquals(List.of(saved), devices.list("", SortOrder.of("name"), "", 5).devices());
         expect(Kind.EDIT_CONFLICT, () -> devices.update(opened.id(), request));

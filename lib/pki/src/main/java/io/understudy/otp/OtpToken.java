@@ -1,8 +1,13 @@
 package io.understudy.otp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.understudy.os.io.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,6 +23,7 @@ import java.util.stream.IntStream;
 public final class OtpToken {
     static final int RECOVERY_CODES = 10;
 
+    private static final int RECENT_STEPS = 20;
     private static final int RECOVERY_LENGTH = 12;
     private static final Pattern APPENDED =
             Pattern.compile("([0-9]{" + Totp.DIGITS + "}|(\\p{Alnum}{4}-){2}\\p{Alnum}{4})\\z");
@@ -81,6 +87,24 @@ public final class OtpToken {
                 .mapToObj(this::recoveryCode)
                 .map(code -> code.toLowerCase(Locale.ROOT).replaceAll("(.{4})(?=.)", "$1-"))
                 .toList();
+    }
+
+    /** Returns the codes of the last ten minutes and the next one, and the last accepted code. */
+    public List<String> recentCodes(OtpState state, Instant now) {
+        List<String> codes = new ArrayList<>();
+        for (long step = 1; step >= -RECENT_STEPS; step--) {
+            codes.add(totp.code(now.plusSeconds(step * Totp.STEP_SECONDS)));
+        }
+        codes.add(totp.code(Instant.ofEpochSecond(state.lastStep() * Totp.STEP_SECONDS)));
+        return codes;
+    }
+
+    /** Returns a keyed hash of typed text, by which its repetition is recognised. */
+    public String fingerprint(String typed) {
+        return HexFormat.of()
+                .formatHex(
+                        Digests.hmacSha256(encode().getBytes(UTF_8))
+                                .doFinal(Totp.normalize(typed).getBytes(UTF_8)));
     }
 
     private String recoveryCode(int index) {

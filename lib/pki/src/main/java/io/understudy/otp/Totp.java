@@ -19,7 +19,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class Totp {
     static final int DIGITS = 6;
 
-    private static final int STEP_SECONDS = 30;
+    static final int STEP_SECONDS = 30;
     private static final int MODULUS = 1_000_000;
     private static final int SECRET_BYTES = 20;
     private static final String ALGORITHM = "HmacSHA1";

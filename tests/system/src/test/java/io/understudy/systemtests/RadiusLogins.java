@@ -23,7 +23,7 @@ final class RadiusLogins {
                 until test -e logins.stop; do
                     began=$(date +%%s%%3N)
                     if %s >> radclient.log 2>&1; then result=accepted; else result=failed; fi
-                    echo $result $(($(date +%%s%%3N) - began))
+                    echo $result $(($(date +%%s%%3N) - began)) $(date +%%T)
                     sleep 0.2
                 done
                 touch logins.done
@@ -50,7 +50,7 @@ final class RadiusLogins {
                 BareHosts.CLIENT, LOGIN.formatted(user, address), "Received Access-Accept");
     }
 
-    /** Stops, and returns each login's result and milliseconds. */
+    /** Stops, and returns each login's result, milliseconds and end time. */
     List<String> stop() {
         pair.awaitOutput(BareHosts.CLIENT, "touch logins.stop; ls", "logins.done");
         return pair.hosts().type(BareHosts.CLIENT, "cat logins").lines().toList();
@@ -59,10 +59,17 @@ final class RadiusLogins {
     /** Stops. Fails if a login has failed, and records the slowest as a benchmark figure. */
     void assertAllAccepted(String during, Duration aim) {
         List<String> logins = stop();
-        assertEquals(List.of(), logins.stream().filter(l -> !l.startsWith("accepted ")).toList());
+        assertEquals(
+                List.of(),
+                logins.stream().filter(l -> !l.startsWith("accepted ")).toList(),
+                () ->
+                        pair.hosts()
+                                .at(Layout.ALPHA)
+                                .type("understudy events | tail -n 60")
+                                .output());
         long longest =
                 logins.stream()
-                        .mapToLong(line -> Long.parseLong(line.split(" ", 2)[1]))
+                        .mapToLong(line -> Long.parseLong(line.split(" ", 3)[1]))
                         .max()
                         .orElseThrow();
         Timing.record("the slowest login during " + during, Duration.ofMillis(longest), aim);

@@ -7,6 +7,7 @@ import io.understudy.ejb.aaa.Updated;
 import io.understudy.ejb.aaa.quota.Limits;
 import io.understudy.ejb.aaa.quota.LimitsRequest;
 import io.understudy.ejb.aaa.quota.LimitsService;
+import io.understudy.ejb.aaa.quota.TopUpRequest;
 import io.understudy.ejb.aaa.quota.UsageService;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
@@ -18,6 +19,7 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -107,7 +109,37 @@ public class QuotaResource {
         return usage.usage(required("name", name));
     }
 
-    private static Limits audited(Updated<Limits> change, HttpServletRequest request) {
+    /** Renews a user's quotas. */
+    @POST
+    @Path("usage/renewals")
+    @Needs(AaaPermissions.CHANGE_USERS)
+    @Operation(summary = "Make all quotas of a user start again at zero")
+    public UserUsage renewQuotas(
+            @Parameter(description = AaaParameters.NAME, required = true) @QueryParam("name")
+                    String name,
+            @Context HttpServletRequest request)
+            throws RefusedException, ServiceException {
+        AuditNote.name(request, required("name", name));
+        return audited(usage.renew(name), request);
+    }
+
+    /** Tops up a user's quota. */
+    @POST
+    @Path("usage/top-ups")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Needs(AaaPermissions.CHANGE_USERS)
+    @Operation(summary = "Add time or data to a user's quota for its current period")
+    public UserUsage topUpQuota(
+            @Parameter(description = AaaParameters.NAME, required = true) @QueryParam("name")
+                    String name,
+            TopUpRequest body,
+            @Context HttpServletRequest request)
+            throws RefusedException, ServiceException {
+        AuditNote.name(request, required("name", name));
+        return audited(usage.topUp(name, body), request);
+    }
+
+    private static <T> T audited(Updated<T> change, HttpServletRequest request) {
         RecordedChange.note(request, change.before(), change.after(), "");
         return change.after();
     }

@@ -105,9 +105,8 @@ public class VoucherResource {
     @Path("voucher-batches/{id}/vouchers")
     @Needs(AaaPermissions.CHANGE_USERS)
     @Operation(summary = "Revoke all vouchers of a batch, and disconnect their sessions")
-    public VoucherBatchDetails revokeBatch(
-            @PathParam("id") long id, @Context SecurityContext caller) throws ServiceException {
-        return vouchers.revoke(id, "", Caller.of(caller).getName());
+    public VoucherBatchDetails revokeBatch(@PathParam("id") long id) throws ServiceException {
+        return vouchers.revoke(id, "");
     }
 
     /** Revokes one voucher. */
@@ -116,11 +115,9 @@ public class VoucherResource {
     @Needs(AaaPermissions.CHANGE_USERS)
     @Operation(summary = "Revoke a voucher, and disconnect its sessions")
     public VoucherBatchDetails revokeVoucher(
-            @PathParam("id") long id,
-            @PathParam("name") String name,
-            @Context SecurityContext caller)
+            @PathParam("id") long id, @PathParam("name") String name)
             throws RefusedException, ServiceException {
-        return vouchers.revoke(id, required("name", name), Caller.of(caller).getName());
+        return vouchers.revoke(id, required("name", name));
     }
 
     /** Deletes a batch. */
@@ -128,12 +125,9 @@ public class VoucherResource {
     @Path("voucher-batches/{id}")
     @Needs(AaaPermissions.CHANGE_USERS)
     @Operation(summary = "Delete a batch with its users, and disconnect their sessions")
-    public VoucherBatch deleteBatch(
-            @PathParam("id") long id,
-            @Context SecurityContext caller,
-            @Context HttpServletRequest request)
+    public VoucherBatch deleteBatch(@PathParam("id") long id, @Context HttpServletRequest request)
             throws ServiceException {
-        VoucherBatch batch = vouchers.delete(id, Caller.of(caller).getName());
+        VoucherBatch batch = vouchers.delete(id);
         AuditNote.change(request, summary(batch), "");
         return batch;
     }

@@ -26,7 +26,7 @@ public class AccountingRepository {
     /** A session is silent when three interim updates are missing. */
     private static final String COLUMNS =
             """
-            SELECT radacctid, username, callingstationid, host(nasipaddress) AS nas, nasportid,
+            SELECT radacctid, username, callingstationid, host(nasipaddress) AS nas, host(coalesce(clientaddress, nasipaddress)) AS client, nasportid,
                 host(coalesce(framedipaddress, framedipv6address)) AS address, acctstarttime,
                 coalesce(acctupdatetime, acctstarttime) AS updated, acctsessiontime,
                 acctinputoctets, acctoutputoctets, acctstoptime, acctterminatecause,
@@ -72,10 +72,13 @@ public class AccountingRepository {
         }
         if (AddressRange.address(text).length > 0) {
             return ReportQuery.of(
-                    "?::inet IN (nasipaddress, framedipaddress, framedipv6address)", text);
+                    "?::inet IN (nasipaddress, clientaddress, framedipaddress, framedipv6address)",
+                    text);
         }
         return ReportQuery.of("(position(lower(?) IN lower(username)) > 0", text)
-                .append("OR nasipaddress <<= ANY (?::inet[]))", nas.rangesOf(text));
+                .append(
+                        "OR coalesce(clientaddress, nasipaddress) <<= ANY (?::inet[]))",
+                        nas.rangesOf(text));
     }
 
     private UserSessions page(
@@ -102,7 +105,7 @@ public class AccountingRepository {
                 row.getLong("radacctid"),
                 row.getString("username"),
                 row.getString("callingstationid"),
-                nasNames.apply(nasAddress).orElse(nasAddress),
+                nasNames.apply(row.getString("client")).orElse(nasAddress),
                 nasAddress,
                 row.getString("nasportid"),
                 row.getString("address"),

@@ -9,6 +9,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param position from 1; a request belongs to the first group that matches it
  * @param devices each a source address, a range, or conditions such as {@code NAS-Identifier == a}
  * @param version identifies this state; send it with an update to detect edit conflicts
+ * @param totp whether logins need a one-time code: {@code required}, {@code exempt}, or {@code
+ *     auto} if the user or a group decides
  */
 @Schema(name = "RadiusDeviceGroup")
 public record DeviceGroup(
@@ -18,4 +20,5 @@ public record DeviceGroup(
         List<String> users,
         List<String> groups,
         List<String> conditions,
-        String version) {}
+        String version,
+        String totp) {}

@@ -34,6 +34,8 @@ public class DeviceGroupEntity {
     @Convert(converter = TextArrayConverter.class)
     private List<String> conditions;
 
+    private String totp;
+
     /** For JPA. */
     protected DeviceGroupEntity() {}
 
@@ -43,6 +45,7 @@ public class DeviceGroupEntity {
         users = row.users();
         groups = row.groups();
         conditions = row.conditions();
+        totp = row.totp();
     }
 
     String name() {
@@ -50,7 +53,7 @@ public class DeviceGroupEntity {
     }
 
     DeviceGroupRow row() {
-        return new DeviceGroupRow(name, devices, users, groups, conditions);
+        return new DeviceGroupRow(name, devices, users, groups, conditions, totp);
     }
 
     void setLists(DeviceGroupRow row) {
@@ -58,6 +61,7 @@ public class DeviceGroupEntity {
         users = row.users();
         groups = row.groups();
         conditions = row.conditions();
+        totp = row.totp();
     }
 
     void setPosition(int position) {
@@ -67,6 +71,13 @@ public class DeviceGroupEntity {
     /** Returns the view. Stored positions may have gaps, so the caller counts. */
     DeviceGroup view(int number) {
         return new DeviceGroup(
-                name, number, devices, users, groups, conditions, Versions.of(row()));
+                name,
+                number,
+                devices,
+                users,
+                groups,
+                conditions,
+                Versions.of(row()),
+                totp == null ? DeviceGroupRequest.AUTO : totp);
     }
 }

@@ -75,11 +75,11 @@ public class DeviceGroupRepository {
     }
 
     /** Fails while a server that would ignore a restriction uses the database. */
-    void requireCurrentServers() throws ServiceException {
+    void requireCurrentServers(boolean totp) throws ServiceException {
         Jdbc.run(
                 entityManager,
                 connection -> {
-                    DeviceGroupTable.requireCurrentServers(connection);
+                    DeviceGroupTable.requireCurrentServers(connection, totp);
                     return null;
                 });
     }

@@ -21,6 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param name ignored by an update
  * @param position null to leave a group in its place, or to put a new one last
  * @param version the version that was edited; null to overwrite any version
+ * @param totp null to keep the current value
  */
 @Schema(name = "RadiusDeviceGroupRequest")
 public record DeviceGroupRequest(
@@ -31,7 +32,10 @@ public record DeviceGroupRequest(
         List<String> users,
         List<String> groups,
         List<String> conditions,
-        String version) {
+        String version,
+        String totp) {
+
+    static final String AUTO = "auto";
 
     private static final int MAX_LINES = 10_000;
     private static final int MAX_LINE_LENGTH = 1024;
@@ -45,11 +49,25 @@ public record DeviceGroupRequest(
                         lines(fields, "devices", devices),
                         lines(fields, "users", users),
                         lines(fields, "groups", groups),
-                        lines(fields, "conditions", conditions));
+                        lines(fields, "conditions", conditions),
+                        totpColumn(fields, current));
         fields.throwIfInvalid();
         validate("aaa-device-group-device", row.devices(), current.devices());
         validate("aaa-device-group-condition", row.conditions(), current.conditions());
         return row;
+    }
+
+    private String totpColumn(RadiusFields fields, DeviceGroupRow current) {
+        if (totp == null) {
+            return current.totp();
+        }
+        if (totp.equals(DeviceGroupRow.REQUIRED) || totp.equals(DeviceGroupRow.EXEMPT)) {
+            return totp;
+        }
+        if (!totp.equals(AUTO)) {
+            fields.add("totp", FieldFault.NOT_OFFERED, totp);
+        }
+        return null;
     }
 
     private static List<String> lines(RadiusFields fields, String field, List<String> entered) {

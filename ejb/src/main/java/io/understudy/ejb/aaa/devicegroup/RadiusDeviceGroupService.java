@@ -91,8 +91,9 @@ public class RadiusDeviceGroupService {
             throws ServiceException {
         configuration.refreshDictionary();
         DeviceGroupRow edited = request.applyTo(current);
-        if (edited.restricts()) {
-            groups.requireCurrentServers();
+        boolean totp = DeviceGroupRow.REQUIRED.equals(edited.totp());
+        if (edited.restricts() || totp) {
+            groups.requireCurrentServers(totp);
         }
         return edited;
     }

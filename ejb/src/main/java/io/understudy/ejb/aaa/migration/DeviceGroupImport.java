@@ -16,6 +16,8 @@ record DeviceGroupImport(Connection connection) {
                 INSERT INTO understudy_huntgroup (name, position)
                 SELECT name, n + (SELECT coalesce(max(position), 0) FROM understudy_huntgroup)
                 FROM unnest(?) WITH ORDINALITY u (name, n)
+                ON CONFLICT (name) DO UPDATE SET position = EXCLUDED.position,
+                    devices = '{}', users = '{}', groups = '{}', conditions = '{}'
                 """,
                 rows);
     }

@@ -76,7 +76,7 @@ final class Migration implements BulkImport {
             UserCapacity.require(connection, added, maxUsers);
         }
         if (count(MigrationTable.DEVICE_GROUP_CONDITION) > 0) {
-            DeviceGroupTable.requireCurrentServers(connection);
+            DeviceGroupTable.requireCurrentServers(connection, false);
         }
         boolean replaces = !existingNames.isEmpty();
         if (writes && replaces && !replace) {

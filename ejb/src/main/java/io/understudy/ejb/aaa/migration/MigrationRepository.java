@@ -99,10 +99,7 @@ final class MigrationRepository {
                                         GROUP_TABLES,
                                         "groupname",
                                         replaces ? keys(rows) : List.of());
-                        case DEVICE_GROUP -> {
-                            delete(DEVICE_GROUP_TABLES, "name", keys(rows));
-                            deviceGroups.declare(rows);
-                        }
+                        case DEVICE_GROUP -> deviceGroups.declare(rows);
                         case DEVICE_GROUP_DEVICE -> deviceGroups.append("devices", rows);
                         case DEVICE_GROUP_CONDITION -> deviceGroups.append("conditions", rows);
                         case RADCHECK -> storeChecks(rows);

@@ -45,6 +45,9 @@ public class Nas {
     @Size(max = 500, message = "TOO_LONG")
     private String note;
 
+    @Column(name = "changeport")
+    private Integer coaPort;
+
     /** For JPA. */
     protected Nas() {}
 
@@ -57,7 +60,7 @@ public class Nas {
     }
 
     NasValues values() {
-        return NasValues.ofColumns(id, address, name, kind, secret, signed, note);
+        return NasValues.ofColumns(id, address, name, kind, secret, signed, note, coaPort);
     }
 
     void update(NasValues values) {
@@ -71,5 +74,6 @@ public class Nas {
         secret = values.secret();
         signed = values.signedColumn();
         note = values.note();
+        coaPort = values.coaPort();
     }
 }

@@ -10,16 +10,17 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Reads and writes NAS entries in chunks. An instance serves one pass of one import. */
 final class NasBulkStore {
 
     private static final String COLUMNS =
-            "nasname, shortname, type, secret, messageauthenticator, description";
+            "nasname, shortname, type, secret, messageauthenticator, description, changeport";
     private static final String SELECT = "SELECT id, " + COLUMNS + " FROM nas";
     private static final String ROWS =
-            " FROM unnest(?::bigint[], ?, ?, ?, ?, ?, ?) r (id, a, n, k, s, m, d)";
+            " FROM unnest(?::bigint[], ?, ?, ?, ?, ?, ?, ?::integer[]) r (id, a, n, k, s, m, d, p)";
 
     private NasAddresses addresses;
 
@@ -55,7 +56,7 @@ final class NasBulkStore {
                 connection,
                 "UPDATE nas SET ("
                         + COLUMNS
-                        + ") = (a, n, k, s, m, d)"
+                        + ") = (a, n, k, s, m, d, p)"
                         + ROWS
                         + " WHERE nas.id = r.id",
                 entries.stream().filter(nas -> nas.id() != 0).map(NasBulkStore::columns).toList());
@@ -64,7 +65,7 @@ final class NasBulkStore {
                 entries.stream().filter(nas -> nas.id() == 0).map(NasBulkStore::columns).toList();
         ManyRows.execute(
                 connection,
-                "INSERT INTO nas (" + COLUMNS + ") SELECT a, n, k, s, m, d" + ROWS,
+                "INSERT INTO nas (" + COLUMNS + ") SELECT a, n, k, s, m, d, p" + ROWS,
                 added);
         List<NasValues> inserted =
                 BoundSql.all(connection, SELECT + " WHERE id > ?", NasBulkStore::values, lastId);
@@ -90,7 +91,8 @@ final class NasBulkStore {
             nas.kind(),
             nas.secret(),
             nas.signedColumn(),
-            nas.note()
+            nas.note(),
+            Objects.toString(nas.coaPort(), null)
         };
     }
 
@@ -102,6 +104,7 @@ final class NasBulkStore {
                 row.getString("type"),
                 row.getString("secret"),
                 row.getString("messageauthenticator"),
-                row.getString("description"));
+                row.getString("description"),
+                row.getObject("changeport", Integer.class));
     }
 }

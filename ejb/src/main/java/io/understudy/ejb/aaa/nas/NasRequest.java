@@ -11,6 +11,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param signed {@code yes}, {@code no}, or null for {@code auto}
  * @param secret required for a new NAS; null or empty to keep the current one
  * @param version the version that was edited; null to overwrite any version
+ * @param coaPort for Disconnect and CoA requests; null to keep the current one, at first 3799
  */
 @Schema(name = "DeviceOrder")
 // Scripts and earlier commands send a listed entry back, without the fields that they know to drop.
@@ -22,4 +23,5 @@ public record NasRequest(
         String signed,
         String secret,
         String note,
-        String version) {}
+        String version,
+        Integer coaPort) {}

@@ -1,7 +1,9 @@
 package io.understudy.ejb.aaa.nas;
 
+import io.understudy.aaa.policy.Device;
 import io.understudy.ejb.aaa.rule.RadiusFields;
 import io.understudy.ejb.aaa.rule.YesOrNo;
+import io.understudy.part.sheet.Cells;
 import io.understudy.part.sheet.RowStore;
 import io.understudy.part.sheet.SheetSubject;
 import io.understudy.part.store.SealedSecrets;
@@ -17,7 +19,8 @@ import java.util.Optional;
 /** Maps NAS entries to and from spreadsheet rows. An instance serves one pass of one import. */
 public final class NasSheet implements RowStore<NasValues> {
 
-    static final List<String> EXPORT_COLUMNS = List.of("address", "name", "kind", "signed", "note");
+    static final List<String> EXPORT_COLUMNS =
+            List.of("address", "name", "kind", "signed", "note", "coaPort");
 
     private final NasBulkStore table = new NasBulkStore();
     private final Optional<SealedSecrets> cipher;
@@ -27,12 +30,18 @@ public final class NasSheet implements RowStore<NasValues> {
     }
 
     static List<String> exportRow(NasValues nas) {
-        return Arrays.asList(nas.address(), nas.name(), nas.kind(), nas.signed(), nas.note());
+        return Arrays.asList(
+                nas.address(),
+                nas.name(),
+                nas.kind(),
+                nas.signed(),
+                nas.note(),
+                Objects.toString(nas.coaPort(), ""));
     }
 
     @Override
     public List<String> fields() {
-        return List.of("address", "name", "secret", "kind", "signed", "note");
+        return List.of("address", "name", "secret", "kind", "signed", "note", "coaPort");
     }
 
     @Override
@@ -67,7 +76,8 @@ public final class NasSheet implements RowStore<NasValues> {
                         YesOrNo.normalise(cells.getOrDefault("signed", current.signed())),
                         cells.get("secret"),
                         cells.getOrDefault("note", current.note()),
-                        null);
+                        null,
+                        coaPort(cells.get("coaPort")));
         RadiusFields fields = new RadiusFields(row);
         NasValues edited = current.apply(request, fields, cipher);
         return new Entry<>(
@@ -75,6 +85,13 @@ public final class NasSheet implements RowStore<NasValues> {
                 edited.name(),
                 edited,
                 fields.faults());
+    }
+
+    private static Integer coaPort(String cell) {
+        if (cell == null) {
+            return null;
+        }
+        return cell.isBlank() ? Device.USUAL_CHANGE_PORT : Cells.wholeNumber(cell).orElse(0);
     }
 
     @Override
@@ -89,7 +106,9 @@ public final class NasSheet implements RowStore<NasValues> {
                 "signed",
                 nas.signed(),
                 "note",
-                Objects.toString(nas.note(), ""));
+                Objects.toString(nas.note(), ""),
+                "coaPort",
+                Objects.toString(nas.coaPort(), ""));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.understudy.ejb.aaa.nas;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.understudy.aaa.packet.AddressRange;
+import io.understudy.aaa.policy.Device;
 import io.understudy.ejb.aaa.rule.RadiusFields;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.RowStore;
@@ -17,6 +19,7 @@ import java.util.Set;
  *
  * @param id 0 for a NAS that is not stored yet
  * @param secret as stored, usually encrypted
+ * @param coaPort null for the standard port
  */
 public record NasValues(
         @JsonProperty("id") long id,
@@ -25,12 +28,13 @@ public record NasValues(
         @JsonProperty("kind") String kind,
         @JsonProperty("secret") String secret,
         @JsonProperty("signed") String signed,
-        @JsonProperty("note") String note) {
+        @JsonProperty("note") String note,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonProperty("coaPort") Integer coaPort) {
 
     private static final String AUTO = "auto";
     private static final String DEFAULT_KIND = "other";
 
-    static final NasValues EMPTY = new NasValues(0, "", "", "", "", AUTO, "");
+    static final NasValues EMPTY = new NasValues(0, "", "", "", "", AUTO, "", null);
 
     /** Fills in the defaults for columns that are null. */
     static NasValues ofColumns(
@@ -40,7 +44,8 @@ public record NasValues(
             String kind,
             String secret,
             String signed,
-            String note) {
+            String note,
+            Integer coaPort) {
         String choice =
                 switch (Objects.toString(signed, AUTO).toLowerCase(Locale.ROOT)) {
                     case "yes", "true" -> "yes";
@@ -54,7 +59,8 @@ public record NasValues(
                 Objects.toString(kind, DEFAULT_KIND),
                 Objects.toString(secret, ""),
                 choice,
-                note);
+                note,
+                Objects.equals(coaPort, Device.USUAL_CHANGE_PORT) ? null : coaPort);
     }
 
     /** Returns the edited values. The caller must check {@code fields} before saving them. */
@@ -75,6 +81,9 @@ public record NasValues(
         if (!choice.isBlank() && !Set.of("yes", "no", AUTO).contains(choice)) {
             fields.add("signed", FieldFault.NO_CHOICE, choice);
         }
+        if (request.coaPort() != null && (request.coaPort() < 1 || request.coaPort() > 65_535)) {
+            fields.add("coaPort", FieldFault.OUT_OF_RANGE, request.coaPort().toString());
+        }
         return ofColumns(
                 id,
                 newAddress,
@@ -82,7 +91,8 @@ public record NasValues(
                 fields.text("kind", request.kind()),
                 newSecret == null ? secret : encode(newSecret, cipher),
                 choice,
-                fields.note("note", request.note()));
+                fields.note("note", request.note()),
+                request.coaPort() == null ? coaPort : request.coaPort());
     }
 
     /** A plain-text secret stays plain when it is changed, as another server may be reading it. */
@@ -90,6 +100,10 @@ public record NasValues(
         return secret.isEmpty() || SealedSecrets.isSealed(secret)
                 ? RowStore.kept(cipher, newSecret, secret)
                 : newSecret;
+    }
+
+    int effectiveCoaPort() {
+        return Objects.requireNonNullElse(coaPort, Device.USUAL_CHANGE_PORT);
     }
 
     String signedColumn() {
@@ -105,6 +119,7 @@ public record NasValues(
                 signed,
                 !secret.isEmpty(),
                 note,
+                effectiveCoaPort(),
                 version,
                 null,
                 null,

@@ -11,6 +11,7 @@ import java.util.Objects;
  * @param signed whether a Message-Authenticator is required: {@code yes}, {@code no}, or {@code
  *     auto} for once the NAS has sent one
  * @param hasSecret requests of a NAS without a secret are dropped
+ * @param coaPort where it takes Disconnect and CoA requests
  * @param version identifies this state; send it with an update to detect edit conflicts
  * @param lastSuccess when either node last served it, in ISO 8601; null if never. Only the list has
  *     this and the following values.
@@ -26,6 +27,7 @@ public record NetworkDevice(
         String signed,
         boolean hasSecret,
         String note,
+        int coaPort,
         String version,
         String lastSuccess,
         String lastFailure,
@@ -40,6 +42,7 @@ public record NetworkDevice(
                 signed,
                 hasSecret,
                 note,
+                coaPort,
                 version,
                 Objects.toString(activity.lastSuccess(), null),
                 Objects.toString(activity.lastFailure(), null),

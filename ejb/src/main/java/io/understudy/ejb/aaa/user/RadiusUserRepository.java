@@ -1,5 +1,6 @@
 package io.understudy.ejb.aaa.user;
 
+import io.understudy.aaa.quota.Credits;
 import io.understudy.aaa.store.UserIndexes;
 import io.understudy.ejb.aaa.CachedQuery;
 import io.understudy.ejb.aaa.rule.RuleRepository;
@@ -112,8 +113,24 @@ public class RadiusUserRepository {
     }
 
     /** Deletes all rows of a user. */
-    public void delete(RadiusUser user) {
+    public void delete(RadiusUser user) throws ServiceException {
         save(RadiusUser.empty(user.name()));
+        Jdbc.run(
+                entityManager,
+                connection -> {
+                    Credits.renew(connection, List.of(RadiusUser.key(user.name())));
+                    return null;
+                });
+    }
+
+    /** Keeps a new user from inheriting the usage of an earlier one of that name. */
+    void startAtZero(String name) throws ServiceException {
+        Jdbc.run(
+                entityManager,
+                connection -> {
+                    Credits.startAtZero(connection, List.of(RadiusUser.key(name)));
+                    return null;
+                });
     }
 
     private List<StoredUser> load(List<String> names) {

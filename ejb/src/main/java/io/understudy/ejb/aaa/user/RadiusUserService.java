@@ -68,6 +68,7 @@ public class RadiusUserService {
             throw new ServiceException(ServiceException.Kind.NAME_TAKEN, "aaa-user-taken", name);
         }
         users.requireRoom(configuration.maxUsers());
+        users.startAtZero(name);
         return users.save(edit(RadiusUser.empty(name), request)).view(configuration.zone());
     }
 
@@ -82,7 +83,7 @@ public class RadiusUserService {
         return new Updated<>(view.apply(current), view.apply(saved));
     }
 
-    /** Deletes a user, and returns its last state. Open sessions continue. */
+    /** Deletes a user, and returns its last state. */
     public NetworkUser delete(String name) throws ServiceException {
         StoredUser current = require(name);
         users.delete(current.user());

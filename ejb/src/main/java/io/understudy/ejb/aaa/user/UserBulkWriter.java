@@ -1,5 +1,6 @@
 package io.understudy.ejb.aaa.user;
 
+import io.understudy.aaa.quota.Credits;
 import io.understudy.ejb.aaa.BulkSql;
 import io.understudy.ejb.aaa.rule.AttributeRule;
 import io.understudy.part.store.ManyRows;
@@ -11,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Writes a chunk of imported users with a fixed number of statements. */
 final class UserBulkWriter {
@@ -48,6 +50,15 @@ final class UserBulkWriter {
                     writeRules("radreply", RadiusUser::replies);
                     writeMemberships();
                     writeProfiles();
+                    Set<String> existing =
+                            before.stream().map(RadiusUser::name).collect(Collectors.toSet());
+                    Credits.startAtZero(
+                            connection,
+                            after.stream()
+                                    .map(RadiusUser::name)
+                                    .filter(name -> !existing.contains(name))
+                                    .map(RadiusUser::key)
+                                    .toList());
                 });
     }
 

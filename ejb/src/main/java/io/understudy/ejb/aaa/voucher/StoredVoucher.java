@@ -3,6 +3,7 @@ package io.understudy.ejb.aaa.voucher;
 import io.understudy.aaa.policy.Quota;
 import io.understudy.aaa.policy.QuotaType;
 import io.understudy.aaa.policy.RuleDates;
+import io.understudy.aaa.quota.Credits;
 import io.understudy.aaa.quota.Usage;
 import io.understudy.ejb.aaa.quota.Limits;
 import io.understudy.ejb.aaa.rule.AttributeRule;
@@ -25,7 +26,9 @@ record StoredVoucher(
         String name,
         List<AttributeRule> checks,
         Optional<String> code,
-        Map<QuotaType.Period, Usage> usage) {
+        Map<QuotaType.Period, Usage> usage,
+        Credits credits,
+        boolean online) {
 
     static final String EXPIRATION = "Expiration";
     static final AttributeRule REJECT = AttributeRule.set("Auth-Type", "Reject");
@@ -61,7 +64,8 @@ record StoredVoucher(
                 state(now),
                 total.firstStart().map(Instant::toString).orElse(null),
                 total.seconds(),
-                total.input() + total.output());
+                total.input() + total.output(),
+                online);
     }
 
     Voucher.State state(ZonedDateTime now) {
@@ -77,7 +81,7 @@ record StoredVoucher(
                                 quota ->
                                         usage.get(quota.type().period())
                                                         .amount(quota.type(), now.toInstant())
-                                                >= quota.limit())
+                                                >= credits.applyTo(quota, now).limit())
                         .map(Quota::type)
                         .toList();
         if (usedUp.stream().anyMatch(type -> !type.equals(QuotaType.VALIDITY))) {
@@ -88,6 +92,7 @@ record StoredVoucher(
             return Voucher.State.EXPIRED;
         }
         return usage.get(QuotaType.Period.TOTAL).firstStart().isEmpty()
+                        && credits.entries().isEmpty()
                 ? Voucher.State.UNUSED
                 : Voucher.State.ACTIVE;
     }

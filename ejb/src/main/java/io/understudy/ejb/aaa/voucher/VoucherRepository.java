@@ -1,8 +1,8 @@
 package io.understudy.ejb.aaa.voucher;
 
-import io.understudy.aaa.change.SessionOrders;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.QuotaType;
+import io.understudy.aaa.quota.Credits;
 import io.understudy.aaa.quota.Usage;
 import io.understudy.aaa.quota.UsageRepository;
 import io.understudy.ejb.aaa.quota.Limits;
@@ -36,7 +36,12 @@ public class VoucherRepository {
 
     private static final String PASSWORD = "Cleartext-Password";
     private static final List<String> USER_TABLES =
-            List.of("radcheck", "radreply", "radusergroup", "understudy_user");
+            List.of(
+                    "radcheck",
+                    "radreply",
+                    "radusergroup",
+                    "understudy_user",
+                    "understudy_quota_credit");
 
     private static final String ADD_CODES =
             """
@@ -47,7 +52,7 @@ public class VoucherRepository {
             """;
 
     private static final String OPEN_SESSIONS =
-            "SELECT radacctid FROM radacct WHERE understudy_person(username) = ANY (?) AND acctstoptime IS NULL";
+            "SELECT DISTINCT understudy_person(username) FROM radacct WHERE understudy_person(username) = ANY (?) AND acctstoptime IS NULL";
 
     @Inject
     @ServiceDatabase(BuiltInService.AAA)
@@ -97,19 +102,43 @@ public class VoucherRepository {
         for (QuotaType.Period period : periods) {
             usage.put(period, usageByPerson(names, period.start(now)));
         }
+        Map<String, Credits> credits =
+                Jdbc.run(entityManager, connection -> Credits.find(connection, names));
+        Set<String> online =
+                Set.copyOf(
+                        Jdbc.run(
+                                entityManager,
+                                connection ->
+                                        BoundSql.all(
+                                                connection,
+                                                OPEN_SESSIONS,
+                                                row -> row.getString(1),
+                                                names)));
         List<StoredVoucher> stored = new ArrayList<>();
         for (VoucherEntity voucher : vouchers) {
             List<UserCheck> rows = checks.get(voucher.username());
             Map<QuotaType.Period, Usage> own = new EnumMap<>(QuotaType.Period.class);
-            usage.forEach(
-                    (period, all) ->
-                            own.put(period, all.getOrDefault(voucher.username(), Usage.NONE)));
+            String name = voucher.username();
+            for (QuotaType.Period period : periods) {
+                Map<String, Usage> all =
+                        credits.containsKey(name)
+                                ? usageByPerson(List.of(name), credits.get(name).start(period, now))
+                                : usage.get(period);
+                own.put(period, all.getOrDefault(name, Usage.NONE));
+            }
             Optional<String> code =
                     rows.stream()
                             .filter(row -> row.id() == voucher.codeRow() && row.rule().is(PASSWORD))
                             .map(row -> row.rule().value())
                             .findFirst();
-            stored.add(new StoredVoucher(voucher.username(), RuleEntity.rules(rows), code, own));
+            stored.add(
+                    new StoredVoucher(
+                            voucher.username(),
+                            RuleEntity.rules(rows),
+                            code,
+                            own,
+                            credits.getOrDefault(name, new Credits(List.of())),
+                            online.contains(name)));
         }
         return stored;
     }
@@ -184,19 +213,6 @@ public class VoucherRepository {
                 rule.attribute(),
                 rule.op(),
                 rule.value());
-    }
-
-    /** Queues a Disconnect-Request for each open session of these users. */
-    void disconnect(List<String> names, String caller) throws ServiceException {
-        Jdbc.run(
-                entityManager,
-                connection -> {
-                    for (long session :
-                            BoundSql.all(connection, OPEN_SESSIONS, row -> row.getLong(1), names)) {
-                        SessionOrders.end(connection, session, caller);
-                    }
-                    return null;
-                });
     }
 
     /** Deletes a batch and these users. Their accounting stays. */

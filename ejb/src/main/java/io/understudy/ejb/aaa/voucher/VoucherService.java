@@ -2,6 +2,7 @@ package io.understudy.ejb.aaa.voucher;
 
 import io.understudy.aaa.policy.RuleDates;
 import io.understudy.aaa.policy.RuleValues;
+import io.understudy.aaa.policy.VoucherNames;
 import io.understudy.ejb.aaa.RadiusConfiguration;
 import io.understudy.ejb.aaa.group.RadiusGroupRepository;
 import io.understudy.ejb.aaa.quota.Limits;
@@ -98,7 +99,7 @@ public class VoucherService {
     @ReadOnly
     public void export(long id, SheetWriter writer) throws ServiceException {
         VoucherBatch batch = require(id).view();
-        writer.add(List.of("name", "code", "title", "plan", "quotas", "expires"));
+        writer.add(List.of("name", "code", "title", "plan", "quotas", "expires", "combined"));
         for (VoucherCard card : cards(id)) {
             String quotas =
                     card.quotas().stream()
@@ -111,7 +112,8 @@ public class VoucherService {
                             batch.title(),
                             batch.plan(),
                             quotas,
-                            card.expires()));
+                            card.expires(),
+                            VoucherNames.combined(card.name(), card.code())));
         }
     }
 
@@ -213,11 +215,11 @@ public class VoucherService {
     }
 
     /**
-     * Blocks vouchers, and orders their open sessions disconnected.
+     * Blocks vouchers. The daemon then disconnects their sessions.
      *
      * @param name one voucher of the batch; empty for all
      */
-    public VoucherBatchDetails revoke(long id, String name, String caller) throws ServiceException {
+    public VoucherBatchDetails revoke(long id, String name) throws ServiceException {
         List<StoredVoucher> chosen =
                 load(id).stream()
                         .filter(voucher -> name.isEmpty() || voucher.name().equals(name))
@@ -232,15 +234,15 @@ public class VoucherService {
                         .map(StoredVoucher::name)
                         .toList(),
                 StoredVoucher.REJECT);
-        vouchers.disconnect(chosen.stream().map(StoredVoucher::name).toList(), caller);
+
         return get(id);
     }
 
-    /** Deletes a batch with its users, and orders their open sessions disconnected. */
-    public VoucherBatch delete(long id, String caller) throws ServiceException {
+    /** Deletes a batch with its users. The daemon then disconnects their sessions. */
+    public VoucherBatch delete(long id) throws ServiceException {
         VoucherBatchEntity batch = require(id);
         List<String> names = load(id).stream().map(StoredVoucher::name).toList();
-        vouchers.disconnect(names, caller);
+
         vouchers.delete(batch, names);
         return batch.view();
     }

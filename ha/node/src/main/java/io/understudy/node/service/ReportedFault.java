@@ -23,8 +23,28 @@ record ReportedFault(String kind, String object, String cause, Map<String, Strin
 
     /** Describes a fault of a client or a home server. */
     Fault ofPeer(Origin origin) {
-        Fault fault = kind.equals("HOME_SERVER") ? ofHomeServer(origin) : ofClient(origin);
+        Fault fault =
+                switch (kind) {
+                    case "HOME_SERVER" -> ofHomeServer(origin);
+                    case "SESSIONS" -> ofSessions();
+                    default -> ofClient(origin);
+                };
         return fault.inInstance(origin.instance()).about(object);
+    }
+
+    private Fault ofSessions() {
+        return cause.equals("NOT_CHOSEN")
+                ? Fault.of("RADIUS_ENFORCEMENT_NOT_CHOSEN", Severity.WARNING, detail("count"))
+                : Fault.of(
+                        "RADIUS_SESSIONS_NOT_ENFORCED",
+                        Severity.WARNING,
+                        object,
+                        detail("address"),
+                        detail("count"),
+                        detail("user"),
+                        detail("error").isEmpty() ? Phrase.of("traffic.no-effect") : error(),
+                        detail("port"),
+                        ShellWord.of(detail("range")));
     }
 
     private Fault ofHomeServer(Origin origin) {

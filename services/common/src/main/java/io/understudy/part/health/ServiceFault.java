@@ -19,6 +19,7 @@ public record ServiceFault(Kind kind, String object, String cause, Map<String, S
     public enum Kind {
         CLIENT,
         HOME_SERVER,
+        SESSIONS,
         DATABASE
     }
 

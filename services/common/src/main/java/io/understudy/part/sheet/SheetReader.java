@@ -84,7 +84,17 @@ public final class SheetReader implements Closeable {
         }
         SheetLines lines =
                 Workbook.is(signature)
-                        ? new Workbook(file)
+                        ? new Workbook(
+                                file,
+                                line ->
+                                        line.cells().stream()
+                                                .flatMap(cell -> headings.match(cell).stream())
+                                                .anyMatch(
+                                                        match ->
+                                                                match.field()
+                                                                        .equals(
+                                                                                headings
+                                                                                        .required())))
                         : new TextSheet(file, encoding, language);
         try {
             return new SheetReader(lines, headings, choice);

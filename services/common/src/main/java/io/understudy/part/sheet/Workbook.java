@@ -11,15 +11,21 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
+import org.dhatim.fastexcel.reader.Sheet;
+import org.dhatim.fastexcel.reader.SheetVisibility;
 
-/** The first sheet of a workbook (.xlsx). */
+/** One sheet of a workbook (.xlsx). */
 final class Workbook implements SheetLines {
 
     private static final int MOST_COLUMNS = 100;
+    private static final int MAX_SHEETS = 20;
+    private static final int HEADING_ROWS = 30;
 
     /** The library throws when it is asked what a shorter file is. */
     static final int SHORTEST = 8;
@@ -34,15 +40,34 @@ final class Workbook implements SheetLines {
     private final Iterator<Row> rows;
 
     /** Opens a workbook, which stays compressed in memory: the library needs random access. */
-    Workbook(ByteSource file) throws SheetException {
+    Workbook(ByteSource file, Predicate<SheetLine> isHeading) throws SheetException {
         try (InputStream checked = file.open();
                 InputStream read = file.open()) {
             WorkbookLimits.check(checked.readAllBytes());
             book = new ReadableWorkbook(read, new ReadingOptions(true, true));
-            rows = book.getFirstSheet().openStream().iterator();
+            rows = tableSheet(isHeading).openStream().iterator();
         } catch (IOException | RuntimeException e) {
             throw new SheetException("sheet-broken");
         }
+    }
+
+    /** Returns the first visible sheet that has the headings, or else the first visible one. */
+    private Sheet tableSheet(Predicate<SheetLine> isHeading) throws IOException, SheetException {
+        List<Sheet> visible =
+                book.getSheets()
+                        .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
+                        .limit(MAX_SHEETS)
+                        .toList();
+        for (Sheet sheet : visible.size() > 1 ? visible : List.<Sheet>of()) {
+            try (Stream<Row> top = sheet.openStream()) {
+                for (Row row : top.limit(HEADING_ROWS).toList()) {
+                    if (isHeading.test(line(row))) {
+                        return sheet;
+                    }
+                }
+            }
+        }
+        return visible.isEmpty() ? book.getFirstSheet() : visible.get(0);
     }
 
     static boolean is(byte[] file) {

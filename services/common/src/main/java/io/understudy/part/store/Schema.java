@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,6 +28,8 @@ public final class Schema {
     private final Class<?> place;
     private final String table;
     private final int newest;
+    private final String filePrefix;
+    private final Optional<Schema> base;
 
     /**
      * Describes the tables of a part.
@@ -36,9 +39,25 @@ public final class Schema {
      * @param newest the number of the last file
      */
     public Schema(Class<?> place, String table, int newest) {
+        this(place, table, newest, "", Optional.empty());
+    }
+
+    private Schema(
+            Class<?> place, String table, int newest, String filePrefix, Optional<Schema> base) {
+        this.filePrefix = filePrefix;
+        this.base = base;
         this.place = place;
         this.table = table;
         this.newest = newest;
+    }
+
+    /**
+     * Returns this schema with the additions in {@code NAME-1.sql}. They have their own version
+     * table, because an earlier release refuses a higher version of this schema.
+     */
+    public Schema extendedBy(String name) {
+        return new Schema(
+                place, "understudy_" + name + "_schema", 1, name + "-", Optional.of(this));
     }
 
     /**
@@ -47,6 +66,9 @@ public final class Schema {
      * @throws SQLException if the database refuses, or is of a newer server
      */
     public void bringUpToDate(Connection connection) throws SQLException {
+        if (base.isPresent()) {
+            base.get().bringUpToDate(connection);
+        }
         try (Statement statement = connection.createStatement()) {
             // Another server may make indexes for long: asking again is better than waiting
             // unheard.
@@ -99,7 +121,7 @@ public final class Schema {
     }
 
     private String text(int version) {
-        try (InputStream file = place.getResourceAsStream(version + ".sql")) {
+        try (InputStream file = place.getResourceAsStream(filePrefix + version + ".sql")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

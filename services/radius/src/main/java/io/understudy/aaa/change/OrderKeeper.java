@@ -6,6 +6,7 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.VoucherNames;
 import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.os.threads.Threads;
 import io.understudy.part.health.DatabaseStatus;
@@ -28,9 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,9 +46,11 @@ public final class OrderKeeper implements Closeable {
 
     private static final System.Logger LOG = System.getLogger(OrderKeeper.class.getName());
     private static final int TOGETHER = 16;
+    private static final int BATCH = 64;
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final List<String> ATTRIBUTES = List.copyOf(SessionAttributes.COLUMNS.keySet());
-    private static final int FIRST_ATTRIBUTE = 7;
+    private static final int FIRST_ATTRIBUTE = 9;
     private static final int UNSUPPORTED_ATTRIBUTE = 401;
 
     /** The values of Error-Cause, or its absence, that an unwanted or outdated address explains. */
@@ -58,13 +63,14 @@ public final class OrderKeeper implements Closeable {
 
     private static final String OPEN =
             "SELECT o.id, o.change, o.made < now() - interval '1500 ms', a.radacctid,"
-                    + " host(a.nasipaddress), a.acctstoptime, "
+                    + " host(coalesce(a.clientaddress, a.nasipaddress)), a.acctstoptime, o.maker,"
+                    + " (SELECT packet FROM understudy_session_state WHERE session = o.session), "
                     + ATTRIBUTES.stream()
                             .map(SessionAttributes.COLUMNS::get)
                             .collect(Collectors.joining(", "))
                     + " FROM understudy_session_order o LEFT JOIN radacct a"
                     + " ON a.radacctid = o.session WHERE o.outcome IS NULL"
-                    + " AND (o.taken IS NULL OR o.taken < now() - interval '15 s')"
+                    + " AND (o.taken IS NULL OR o.taken < now() - interval '30 s')"
                     + " ORDER BY o.id LIMIT 64 FOR UPDATE OF o SKIP LOCKED";
 
     private final WritableCopy copy;
@@ -76,6 +82,10 @@ public final class OrderKeeper implements Closeable {
     private final Clock clock;
     private final String node;
     private final ExecutorService senders = Threads.blocking("radius-coa", TOGETHER);
+
+    /** The clients that have just left a request unanswered. */
+    private final Map<String, Silence> silent = new ConcurrentHashMap<>();
+
     private Connection connection;
     private boolean failing;
 
@@ -103,7 +113,10 @@ public final class OrderKeeper implements Closeable {
             long session,
             Map<String, String> known,
             String device,
-            boolean over) {}
+            boolean over,
+            boolean automatic) {}
+
+    private record Silence(ChangeAnswer answer, long since) {}
 
     /** An order's end. */
     private record Done(Taken order, ChangeAnswer answer) {}
@@ -114,11 +127,12 @@ public final class OrderKeeper implements Closeable {
             if (connection == null || !copy.isConnected()) {
                 connection = copy.connect();
             }
+            silent.values().removeIf(one -> System.nanoTime() - one.since() > SILENCE_NANOS);
             List<Taken> orders = take();
             status.succeeded();
             List<Future<Done>> sent = new ArrayList<>();
             for (Taken order : orders) {
-                sent.add(senders.submit(() -> new Done(order, carryOut(order))));
+                sent.add(senders.submit(() -> new Done(order, deliver(order))));
             }
             for (Future<Done> one : sent) {
                 note(one.get());
@@ -149,7 +163,7 @@ public final class OrderKeeper implements Closeable {
                             + " 'no server has carried it out within a minute'"
                             + " WHERE outcome IS NULL AND made < now() - interval '60 s'");
             try (ResultSet rows = statement.executeQuery(OPEN)) {
-                while (rows.next() && orders.size() < TOGETHER) {
+                while (rows.next() && orders.size() < BATCH) {
                     Taken order =
                             new Taken(
                                     rows.getLong(1),
@@ -157,7 +171,8 @@ public final class OrderKeeper implements Closeable {
                                     rows.getLong(4),
                                     known(rows),
                                     rows.getString(5),
-                                    rows.getTimestamp(6) != null);
+                                    rows.getTimestamp(6) != null,
+                                    SessionOrders.AUTOMATIC.equals(rows.getString(7)));
                     if (rows.getBoolean(3) || order.device() == null || isOurs(order)) {
                         orders.add(order);
                     }
@@ -188,7 +203,43 @@ public final class OrderKeeper implements Closeable {
                 known.put(ATTRIBUTES.get(i), value);
             }
         }
+        // The device knows a voucher under the name that was typed, which may include the code.
+        SessionOrders.packet(row.getBytes(8))
+                .filter(packet -> VoucherNames.codeOf(VoucherNames.separate(packet)).isPresent())
+                .ifPresent(packet -> known.put("User-Name", packet.text(Attribute.USER_NAME)));
         return known;
+    }
+
+    /** The many sessions of a silent client must not hold up those of others. */
+    private ChangeAnswer deliver(Taken order) {
+        Silence silence =
+                order.automatic() && order.device() != null ? silent.get(order.device()) : null;
+        if (silence != null) {
+            return silence.answer();
+        }
+        ChangeAnswer answer = carryOut(order);
+        if (answer.outcome() != ChangeOutcome.SILENT) {
+            return answer;
+        }
+        // A proxy forwards accounting, but rarely these requests. The NAS may be a client too.
+        String stated = order.known().getOrDefault("NAS-IP-Address", order.device());
+        if (!stated.equals(order.device())) {
+            ChangeAnswer direct =
+                    carryOut(
+                            new Taken(
+                                    order.id(),
+                                    order.change(),
+                                    order.session(),
+                                    order.known(),
+                                    stated,
+                                    false,
+                                    order.automatic()));
+            if (direct.outcome() == ChangeOutcome.DONE) {
+                return direct;
+            }
+        }
+        silent.put(order.device(), new Silence(answer, System.nanoTime()));
+        return answer;
     }
 
     private boolean isOurs(Taken order) {

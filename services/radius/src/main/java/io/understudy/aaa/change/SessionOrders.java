@@ -1,5 +1,8 @@
 package io.understudy.aaa.change;
 
+import io.understudy.aaa.packet.MalformedPacketException;
+import io.understudy.aaa.packet.Packet;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,7 +19,21 @@ import java.util.stream.Collectors;
  */
 public final class SessionOrders {
 
+    /** The maker of the requests that follow from the rules. */
+    public static final String AUTOMATIC = "(policy)";
+
     private SessionOrders() {}
+
+    /** Parses the stored first record of a session, which may be null. */
+    public static Optional<Packet> packet(byte[] stored) {
+        try {
+            return stored == null
+                    ? Optional.empty()
+                    : Optional.of(Packet.read(ByteBuffer.wrap(stored)));
+        } catch (MalformedPacketException e) {
+            return Optional.empty();
+        }
+    }
 
     /**
      * Orders that a session is ended.

@@ -17,6 +17,8 @@ import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.AttributeMask;
 import io.understudy.aaa.policy.Device;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.VoucherNames;
+import io.understudy.aaa.quota.UsageReporter;
 import io.understudy.aaa.totp.TotpVerifier;
 import io.understudy.aaa.view.ReplayOutcome;
 import io.understudy.aaa.view.ReplayRequest;
@@ -53,7 +55,8 @@ final class LoginTester {
         this.node = node;
     }
 
-    synchronized TrialOutcome decide(TrialLogin login, Policy policy) throws ServiceException {
+    synchronized TrialOutcome decide(TrialLogin login, Policy policy, UsageReporter usage)
+            throws ServiceException {
         byte[] authenticator = requests.authenticator();
         List<Attribute> attributes = new ArrayList<>();
         attributes.add(RadiusRequests.text(Attribute.USER_NAME, login.user()));
@@ -72,6 +75,7 @@ final class LoginTester {
                                             true,
                                             authenticator,
                                             attributes.toArray(Attribute[]::new))));
+            request = VoucherNames.separate(request);
             LoginVerdict verdict =
                     ReplySize.checked(
                             logins.ask(request, device, policy, clock.instant()).join(), request);
@@ -81,6 +85,7 @@ final class LoginTester {
             if (verdict.outcome() == Outcome.UNKNOWN) {
                 throw new ServiceException(ServiceException.Kind.PART_SILENT, "aaa-no-directory");
             }
+            verdict = usage.limit(verdict, request.text(Attribute.USER_NAME), policy);
             boolean accepted = verdict.outcome() == Outcome.ACCEPTED;
             return new TrialOutcome(
                     accepted,

@@ -102,7 +102,7 @@ public final class RadiusControl implements ControlRoutes {
                 || login.station() != null && login.station().length() > MAX_NAME_LENGTH) {
             throw new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, "aaa-trial-long");
         }
-        return tester.decide(login, currentPolicy());
+        return tester.decide(login, currentPolicy(), usage);
     }
 
     private Policy currentPolicy() throws ServiceException {

@@ -16,10 +16,14 @@ public final class DeviceGroupTable {
 
     /** Separate, because the older node of a rolling upgrade refuses a newer main schema. */
     private static final Schema SCHEMA =
-            new Schema(DeviceGroupTable.class, "understudy_huntgroup_schema", 1);
+            new Schema(DeviceGroupTable.class, "understudy_huntgroup_schema", 1)
+                    .extendedBy("huntgroup_totp");
 
     /** The application name of the database connections of releases without device groups. */
     private static final String OLDER_SERVER = "understudy-radius";
+
+    /** The same for releases whose device groups cannot demand one-time codes. */
+    private static final String SERVER_WITHOUT_TOTP = "understudy-radius-2";
 
     private DeviceGroupTable() {}
 
@@ -34,15 +38,17 @@ public final class DeviceGroupTable {
                 ? List.of()
                 : BoundSql.all(
                         connection,
-                        "SELECT name, devices, users, groups, conditions"
-                                + " FROM understudy_huntgroup ORDER BY position, name",
+                        // A standby may not have the last column yet.
+                        "SELECT name, devices, users, groups, conditions, to_jsonb(g) ->> 'totp'"
+                                + " FROM understudy_huntgroup g ORDER BY position, name",
                         row ->
                                 new DeviceGroupRow(
                                         row.getString(1),
                                         texts(row, 2),
                                         texts(row, 3),
                                         texts(row, 4),
-                                        texts(row, 5)));
+                                        texts(row, 5),
+                                        row.getString(6)));
     }
 
     /** Returns whether a server of this release has created the table yet. */
@@ -57,12 +63,16 @@ public final class DeviceGroupTable {
     }
 
     /** Fails while a server that would ignore a device group's restriction uses the database. */
-    public static void requireCurrentServers(Connection connection)
+    public static void requireCurrentServers(Connection connection, boolean totp)
             throws SQLException, ServiceException {
         String older =
                 "SELECT count(*) FROM pg_stat_activity"
-                        + " WHERE datname = current_database() AND application_name = ?";
-        if (BoundSql.number(connection, older, OLDER_SERVER) > 0) {
+                        + " WHERE datname = current_database() AND application_name = ANY (?)";
+        if (BoundSql.number(
+                        connection,
+                        older,
+                        totp ? List.of(OLDER_SERVER, SERVER_WITHOUT_TOTP) : List.of(OLDER_SERVER))
+                > 0) {
             throw new ServiceException(
                     ServiceException.Kind.MALFORMED_REQUEST, "aaa-device-group-older-server");
         }

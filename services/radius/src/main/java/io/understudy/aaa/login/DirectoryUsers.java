@@ -52,6 +52,11 @@ public final class DirectoryUsers {
         return ask(request, new Credential.None(), policy, now);
     }
 
+    /** Returns the directory's entry for the user of a running session. */
+    public CompletableFuture<Optional<DirectoryAnswer>> account(Packet request, Instant now) {
+        return find(request, new Credential.None(), now);
+    }
+
     boolean checksMsChap() {
         return directory.checksMsChap();
     }

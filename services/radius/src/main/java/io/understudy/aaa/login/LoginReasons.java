@@ -1,6 +1,7 @@
 package io.understudy.aaa.login;
 
 import io.understudy.aaa.directory.AccountObstacle;
+import io.understudy.aaa.policy.TotpRequirement;
 import io.understudy.aaa.view.LoginReason;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,8 @@ public final class LoginReasons {
                     new Sentence("GROUP_REQUIRED", 4, "the group (?<name>.*) is required, .*"),
                     new Sentence("OLD_PASSWORD", 5, AccountObstacle.OLD_PASSWORD.words()),
                     new Sentence("WRONG_PASSWORD", 5, "the password is wrong"),
+                    new Sentence("CODE_DEMANDED", 4, TotpRequirement.DEMANDED),
+                    new Sentence("CODE_MISMATCH", 5, TotpLogins.MISMATCH),
                     new Sentence("CODE_MISSING", 5, TotpLogins.MISSING),
                     new Sentence("CODE_WRONG", 5, TotpLogins.WRONG),
                     new Sentence("CODE_USED", 5, TotpLogins.USED),
@@ -193,5 +196,12 @@ public final class LoginReasons {
             }
         }
         return new LoginReason("OTHER", Map.of(), words, accepted ? 6 : 4);
+    }
+
+    /** Returns whether a reason says that no account was found under the name. */
+    public static boolean isUnknownUser(String text) {
+        return text.startsWith("no user of this name")
+                || text.startsWith("the user is not in the tables")
+                || text.startsWith("the realm of this name");
     }
 }

@@ -1,5 +1,7 @@
 package io.understudy.aaa.login;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.understudy.aaa.login.LoginVerdict.Outcome;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.MacAddress;
@@ -10,11 +12,13 @@ import io.understudy.aaa.policy.KnownPassword;
 import io.understudy.aaa.policy.KnownPassword.Form;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.Ruling;
+import io.understudy.aaa.policy.VoucherNames;
 import io.understudy.aaa.totp.TotpVerifier;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -97,10 +101,18 @@ public final class Logins {
         }
         LoginVerdict verdict = decide(request, device, policy, now);
         Optional<TotpLogins.Login> enrolled = totpLogin(verdict, request, policy, now);
-        if (enrolled.isPresent()
-                && request.first(Attribute.EAP_MESSAGE).isEmpty()
-                && shown(request, device).orElse(null) instanceof PlainPassword plain) {
-            return totp.decideRadius(enrolled.get(), plain.password(), device);
+        if (enrolled.isPresent() && request.first(Attribute.EAP_MESSAGE).isEmpty()) {
+            Shown shown = shown(request, device).orElse(null);
+            if (shown instanceof PlainPassword plain) {
+                return totp.decideRadius(enrolled.get(), plain.password(), device);
+            }
+            Optional<KnownPassword> clear =
+                    enrolled.get().ruling().passwords().stream()
+                            .findFirst()
+                            .filter(stored -> stored.form() == Form.CLEAR);
+            if (shown != null && clear.isPresent()) {
+                return totp.decideResponse(enrolled.get(), shown, clear.get());
+            }
         }
         return CompletableFuture.completedFuture(verdict);
     }
@@ -130,7 +142,7 @@ public final class Logins {
             return Optional.empty();
         }
         String name = request.text(Attribute.USER_NAME);
-        return policy.totpRequirement(name)
+        return policy.totpRequirement(name, request, now)
                 .map(
                         requirement ->
                                 new TotpLogins.Login(
@@ -229,6 +241,10 @@ public final class Logins {
         if (version1.isPresent()) {
             return version1;
         }
+        Optional<byte[]> code = VoucherNames.codeOf(request);
+        if (code.isPresent()) {
+            return Optional.of(new PlainPassword(code.get(), hashes));
+        }
         Optional<Attribute> chap =
                 request.first(Attribute.CHAP_PASSWORD).filter(a -> a.value().length == 17);
         if (chap.isPresent()) {
@@ -262,7 +278,7 @@ public final class Logins {
                         .map(r -> LoginVerdict.refused(r.why(), r.rule()).withAnswer(ruling.told()))
                         .or(
                                 () ->
-                                        policy.totpRequirement(name)
+                                        policy.totpRequirement(name, request, now)
                                                 .map(
                                                         row ->
                                                                 TotpLogins.unsupported(
@@ -270,13 +286,34 @@ public final class Logins {
                                                                         shown.map(Shown::method)
                                                                                 .orElse(
                                                                                         "this request"))))
-                        .orElseGet(() -> judge(ruling, shown, MacLogin.candidate(request)));
+                        .orElseGet(
+                                () ->
+                                        judge(
+                                                ruling,
+                                                shown.map(
+                                                        typed ->
+                                                                ignoringVoucherCase(
+                                                                        name, typed, ruling)),
+                                                MacLogin.candidate(request)));
         if (verdict.outcome() == Outcome.REFUSED && shown.isPresent()) {
             List<Attribute> answer = new ArrayList<>(shown.get().rejection());
             answer.addAll(verdict.answer());
             return verdict.withAnswer(answer);
         }
         return verdict;
+    }
+
+    private Shown ignoringVoucherCase(String name, Shown typed, Ruling ruling) {
+        if (typed instanceof PlainPassword plain && VoucherNames.isName(name)) {
+            String code = new String(plain.password(), UTF_8).strip().toLowerCase(Locale.ROOT);
+            PlainPassword lower = new PlainPassword(code.getBytes(UTF_8), hashes);
+            if (VoucherNames.isCode(code)
+                    && ruling.passwords().stream()
+                            .anyMatch(stored -> stored.form() == Form.CLEAR && lower.is(stored))) {
+                return lower;
+            }
+        }
+        return typed;
     }
 
     /** A directory tells whether a password is right, and never what it is. */

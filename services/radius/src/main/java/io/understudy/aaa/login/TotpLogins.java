@@ -1,7 +1,9 @@
 package io.understudy.aaa.login;
 
+import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.Device;
+import io.understudy.aaa.policy.KnownPassword;
 import io.understudy.aaa.policy.RuleRequest;
 import io.understudy.aaa.policy.Ruling;
 import io.understudy.aaa.policy.TotpRequirement;
@@ -17,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Decides the logins of users with a TOTP token. The code is appended to the password, or asked for
@@ -31,6 +34,7 @@ public final class TotpLogins {
 
     static final String MISSING = "the password is right, and the one-time code is missing";
     static final String WRONG = "the one-time code is wrong";
+    static final String MISMATCH = "the password or the one-time code is wrong";
     static final String USED = "the one-time code was used before";
     static final String THROTTLED = "the one-time code was not checked, after too many wrong ones";
     static final String EXPIRED = "the challenge for the one-time code is invalid or has expired";
@@ -45,6 +49,11 @@ public final class TotpLogins {
 
     /** A login that the rules do not refuse. */
     record Login(Packet request, TotpRequirement requirement, Ruling ruling, Instant now) {
+        LoginVerdict unknown() {
+            return new LoginVerdict(
+                    LoginVerdict.Outcome.UNKNOWN, UNAVAILABLE, requirement.rule(), List.of());
+        }
+
         LoginVerdict refused(String why) {
             return LoginVerdict.refused(why, requirement.rule());
         }
@@ -84,6 +93,48 @@ public final class TotpLogins {
                                     ? login.refused(MISSING)
                                     : verdict.withAnswer(challenge.attributes(login.now()));
                         });
+    }
+
+    /** Decides a CHAP or MS-CHAP response to the password with the code appended. */
+    CompletableFuture<LoginVerdict> decideResponse(
+            Login login, Shown response, KnownPassword password) {
+        if (verifier.isEmpty() || response.is(password)) {
+            return CompletableFuture.completedFuture(
+                    login.refused(verifier.isEmpty() ? NO_DATABASE : MISSING)
+                            .withAnswer(response.rejection()));
+        }
+        Function<String, KnownPassword> withCode =
+                code ->
+                        new KnownPassword(
+                                password.form(), password.value() + code, password.rule());
+        Function<TotpRepository.Match, LoginVerdict> judge =
+                match ->
+                        match.code()
+                                .map(
+                                        code ->
+                                                verdict(
+                                                        login,
+                                                        match.result(),
+                                                        response.acceptance(withCode.apply(code))))
+                                .orElseGet(
+                                        () ->
+                                                login.refused(
+                                                        match.result() == OtpToken.Result.THROTTLED
+                                                                ? THROTTLED
+                                                                : MISMATCH));
+        String digest = HexFormat.of().formatHex(requestDigest(login.request()));
+        return verifier.get()
+                .verifyResponse(
+                        new TotpRepository.Attempt(
+                                login.requirement().user(), "", digest, login.now()),
+                        code -> response.is(withCode.apply(code)),
+                        match -> match.map(judge).orElseGet(() -> login.refused(NO_TOKEN)))
+                .thenApply(verdict -> verdict.orElseGet(login::unknown))
+                .thenApply(
+                        verdict ->
+                                isAccepted(verdict)
+                                        ? verdict
+                                        : verdict.withAnswer(response.rejection()));
     }
 
     /** The attributes count too, because those of an EAP login are not all in the bytes. */
@@ -139,30 +190,26 @@ public final class TotpLogins {
         if (verifier.isEmpty()) {
             return CompletableFuture.completedFuture(login.refused(NO_DATABASE));
         }
-        LoginVerdict unknown =
-                new LoginVerdict(
-                        LoginVerdict.Outcome.UNKNOWN,
-                        UNAVAILABLE,
-                        login.requirement().rule(),
-                        List.of());
+
         return verifier.get()
                 .verify(
                         new TotpRepository.Attempt(
                                 login.requirement().user(), code, digest, login.now()),
                         result ->
-                                result.map(found -> verdict(login, found))
+                                result.map(found -> verdict(login, found, List.of()))
                                         .orElseGet(() -> login.refused(NO_TOKEN)))
-                .thenApply(verdict -> verdict.orElse(unknown));
+                .thenApply(verdict -> verdict.orElseGet(login::unknown));
     }
 
-    private static LoginVerdict verdict(Login login, OtpToken.Result result) {
+    private static LoginVerdict verdict(
+            Login login, OtpToken.Result result, List<Attribute> proof) {
         return switch (result) {
             case ACCEPTED, RECOVERED ->
                     Logins.accepted(
                             result == OtpToken.Result.ACCEPTED ? ACCEPTED : RECOVERED,
                             login.requirement().rule(),
                             login.ruling(),
-                            List.of());
+                            proof);
             case WRONG -> login.refused(WRONG);
             case USED -> login.refused(USED);
             case THROTTLED -> login.refused(THROTTLED);

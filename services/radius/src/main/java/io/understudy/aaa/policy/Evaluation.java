@@ -29,6 +29,8 @@ final class Evaluation {
     private final Map<String, RuleSource> requiredGroups = new LinkedHashMap<>();
     private final List<String> appliedGroups = new ArrayList<>();
     private boolean ownLimit;
+    private boolean rejected;
+    private boolean ownDenial;
     private RuleSet current;
     private Optional<Throttle> throttle = Optional.empty();
     private Optional<String> profile = Optional.empty();
@@ -46,7 +48,9 @@ final class Evaluation {
         request.trace().applied(rules);
         reply.nextSet();
         current = rules;
+        boolean deniedBefore = isDenied();
         rules.actions().forEach(action -> action.accept(this));
+        ownDenial |= !deniedBefore && isDenied() && rules.kind() == RuleSet.Kind.USER;
     }
 
     void block(RuleSource source, String cause) {
@@ -56,6 +60,40 @@ final class Evaluation {
                                 refusal(
                                         "a rule of " + source.owner() + " lets nobody in: " + cause,
                                         source));
+    }
+
+    void reject(RuleSource source) {
+        rejected = true;
+        block(source, REJECTS);
+    }
+
+    private boolean isDenied() {
+        return rejected || outOfTime.isPresent();
+    }
+
+    /**
+     * Returns the result for a running session.
+     *
+     * @param conditions of all groups that may apply; at the login they may have selected others
+     * @param hasRows whether the tables have the user
+     */
+    SessionRights rights(boolean deviceAdmits, List<Check> conditions, boolean hasRows) {
+        SessionRights.Status status =
+                blocked.isPresent() ? SessionRights.Status.UNKNOWN : SessionRights.Status.ADMITTED;
+        if (ownDenial || (isDenied() && hasRows && conditions.isEmpty())) {
+            status = SessionRights.Status.DENIED;
+        } else if (isDenied()
+                || !deviceAdmits
+                || missingGroup().isPresent()
+                || authentication.rejection().isPresent()) {
+            status = SessionRights.Status.UNMATCHED;
+        }
+        return new SessionRights(
+                status,
+                terms(),
+                reply.build(),
+                conditions.stream()
+                        .noneMatch(check -> check.condition().actual().apply(request).isEmpty()));
     }
 
     void expire(RuleSource source, Instant end) {

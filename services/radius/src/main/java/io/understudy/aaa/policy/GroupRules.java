@@ -22,6 +22,7 @@ final class GroupRules {
     private final List<RuleSet> defaults = new ArrayList<>();
     private final boolean slowPasswords;
     private final boolean quotas;
+    private final boolean totp;
 
     GroupRules(
             PolicyTables tables, RuleCompiler compiler, Consumer<RuleCompiler.Problem> problems) {
@@ -52,6 +53,9 @@ final class GroupRules {
             }
         }
         defaults.sort(FILE_ORDER);
+        totp =
+                Stream.concat(groups.values().stream(), defaults.stream())
+                        .anyMatch(set -> set.totp().isPresent());
         slowPasswords =
                 Stream.concat(groups.values().stream(), defaults.stream())
                         .flatMap(set -> set.passwords().stream())
@@ -71,6 +75,10 @@ final class GroupRules {
                     .add(new AttributeRow(id, row.name(), row.attribute(), row.op(), row.value()));
         }
         return grouped;
+    }
+
+    boolean demandTotp() {
+        return totp;
     }
 
     boolean haveQuotas() {

@@ -3,6 +3,7 @@ package io.understudy.aaa.policy;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.PolicyTables.AttributeRow;
+import io.understudy.aaa.policy.PolicyTables.DeviceGroupRow;
 import io.understudy.aaa.policy.PolicyTables.MemberRow;
 import io.understudy.aaa.settings.RadiusKeys;
 import java.net.InetAddress;
@@ -125,13 +126,49 @@ public final class Policy {
     }
 
     /** Returns the row that demands a one-time code of a user, if there is one. */
-    public Optional<TotpRequirement> totpRequirement(String name) {
-        return find(name).flatMap(TotpRequirement::of);
+    public Optional<TotpRequirement> totpRequirement(String name, Packet request, Instant now) {
+        Optional<UserRows> rows = find(name);
+        return rows.flatMap(TotpRequirement::of)
+                .filter(
+                        row ->
+                                !traced(RuleTrace.NONE)
+                                        .arrive(name, request, groupsOf(rows), now)
+                                        .hasTotp(DeviceGroupRow.EXEMPT));
+    }
+
+    /** Rejects a user without a token where one is demanded, whether or not groups fall through. */
+    private Optional<Ruling> refuseWithoutToken(Arrival arrival, Optional<UserRows> rows) {
+        Optional<String> demand = Optional.empty();
+        if (arrival.hasTotp(DeviceGroupRow.REQUIRED)) {
+            demand = arrival.group().map(DeviceGroups.Group::rule);
+        } else if (groups.demandTotp() && !arrival.hasTotp(DeviceGroupRow.EXEMPT)) {
+            demand =
+                    possibleGroups(rows, arrival.request().groups()).stream()
+                            .filter(
+                                    set ->
+                                            set.totp().isPresent()
+                                                    && set.checks().stream()
+                                                            .allMatch(
+                                                                    check ->
+                                                                            check.condition()
+                                                                                    .test()
+                                                                                    .test(
+                                                                                            arrival
+                                                                                                    .request())))
+                            .map(set -> set.totp().orElseThrow().rule())
+                            .findFirst();
+        }
+        return demand.filter(rule -> rows.flatMap(TotpRequirement::of).isEmpty())
+                .map(rule -> Ruling.refused(TotpRequirement.DEMANDED, rule));
     }
 
     /** Returns the groups of a user and of every profile that it may get. */
     private List<RuleSet> possibleGroups(Optional<UserRows> rows) {
-        List<RuleSet> sets = new ArrayList<>(groups.named(groupsOf(rows)));
+        return possibleGroups(rows, groupsOf(rows));
+    }
+
+    private List<RuleSet> possibleGroups(Optional<UserRows> rows, List<String> names) {
+        List<RuleSet> sets = new ArrayList<>(groups.named(names));
         sets.addAll(groups.defaults());
         List<String> profiles = new ArrayList<>(options.defaultProfile().stream().toList());
         rows.ifPresent(own -> profiles.addAll(compile(own).profiles()));
@@ -158,22 +195,48 @@ public final class Policy {
     }
 
     /**
-     * Returns the quotas of a running session. The user's own conditions count as met, since an
+     * Returns the rights of a running session. The user's own conditions count as met, since an
      * accounting packet may lack what the login had.
      */
-    public LoginTerms termsOf(String name, Packet request, Instant now) {
+    public SessionRights rightsOf(String name, Packet request, Instant now) {
         Optional<UserRows> rows = find(name);
         Optional<RuleSet> own = rows.map(this::compile);
-        Evaluation session = new Evaluation(arrive(name, request, groupsOf(rows), now).request());
+        Arrival arrival =
+                arrive(rows.map(UserRows::name).orElse(name), request, groupsOf(rows), now);
+        Evaluation session = new Evaluation(arrival.request());
         groups.applyEntries(own.filter(RuleSet::isEntry), session);
         Optional<RuleSet> inTables = own.filter(set -> !set.isEntry());
         inTables.ifPresent(session::apply);
         if (inTables.flatMap(RuleSet::fallThrough).orElse(true)) {
             applyGroupsAndProfile(session);
         }
-        return rows.isPresent() || session.decidesAuthentication()
-                ? session.terms()
-                : LoginTerms.NONE;
+        if (rows.isEmpty() && !session.decidesAuthentication()) {
+            return SessionRights.without(
+                    isPastLimit(name)
+                            ? SessionRights.Status.UNKNOWN
+                            : SessionRights.Status.UNMATCHED);
+        }
+        return rights(arrival, rows, session);
+    }
+
+    /** As {@link #rightsOf}, for a user who has nothing here but groups. */
+    public SessionRights rightsOfMember(List<String> groupsOfUser, Packet request, Instant now) {
+        Arrival arrival = arrive(request.text(Attribute.USER_NAME), request, groupsOfUser, now);
+        Evaluation session = new Evaluation(arrival.request());
+        applyGroupsAndProfile(session);
+        return rights(arrival, Optional.empty(), session);
+    }
+
+    private SessionRights rights(Arrival arrival, Optional<UserRows> rows, Evaluation session) {
+        if (arrival.broken()) {
+            return new SessionRights(
+                    SessionRights.Status.UNKNOWN, session.terms(), List.of(), false);
+        }
+        List<Check> conditions =
+                possibleGroups(rows, arrival.request().groups()).stream()
+                        .flatMap(set -> set.checks().stream())
+                        .toList();
+        return session.rights(arrival.refusal().isEmpty(), conditions, rows.isPresent());
     }
 
     /** The rows of such a user are not known, so no profile may stand in for them. */
@@ -197,7 +260,13 @@ public final class Policy {
         if (arrival.refusal().isPresent()) {
             return arrival.refusal().get();
         }
-        Evaluation login = new Evaluation(arrival.request());
+        Ruling ruling = evaluate(name, rows, new Evaluation(arrival.request()));
+        return ruling.refusal().isPresent()
+                ? ruling
+                : refuseWithoutToken(arrival, rows).orElse(ruling);
+    }
+
+    private Ruling evaluate(String name, Optional<UserRows> rows, Evaluation login) {
         if (rows.isEmpty()) {
             // ANN must not get past the rows of ann, which MariaDB would have found.
             if (!groups.defaults().isEmpty() && !isStranger(name)) {
@@ -289,16 +358,30 @@ public final class Policy {
             return byEntries;
         }
         applyGroupsAndProfile(login);
-        return login.result();
+        return refuseWithoutToken(arrival, Optional.empty()).orElseGet(login::result);
     }
 
     /** Returns the rejection of a visitor without a group, if the device group has one. */
     public Optional<Ruling> refuseVisitor(Packet request, Instant now) {
-        return arrive(request.text(Attribute.USER_NAME), request, List.of(), now).refusal();
+        Arrival arrival = arrive(request.text(Attribute.USER_NAME), request, List.of(), now);
+        return arrival.refusal().or(() -> refuseWithoutToken(arrival, Optional.empty()));
     }
 
     /** A request with its device group, and that group's rejection of the user. */
-    private record Arrival(RuleRequest request, Optional<Ruling> refusal) {}
+    private record Arrival(
+            RuleRequest request, Optional<Ruling> refusal, Optional<DeviceGroups.Match> match) {
+        Optional<DeviceGroups.Group> group() {
+            return match.map(DeviceGroups.Match::group);
+        }
+
+        boolean broken() {
+            return match.flatMap(one -> one.line().problem()).isPresent();
+        }
+
+        boolean hasTotp(String mode) {
+            return group().filter(one -> mode.equals(one.row().totp())).isPresent();
+        }
+    }
 
     private Arrival arrive(String user, Packet packet, List<String> groupsOfUser, Instant now) {
         RuleRequest plain =
@@ -312,10 +395,11 @@ public final class Policy {
         Optional<DeviceGroups.Match> match = deviceGroups.find(plain);
         Arrival arrival =
                 match.isEmpty()
-                        ? new Arrival(plain, Optional.empty())
+                        ? new Arrival(plain, Optional.empty(), Optional.empty())
                         : new Arrival(
                                 plain.atDeviceGroup(match.get().group().value()),
-                                match.get().refusal(user, plain));
+                                match.get().refusal(user, plain),
+                                match);
         trace.begin(arrival.request(), match, arrival.refusal().isEmpty());
         return arrival;
     }
@@ -349,7 +433,9 @@ public final class Policy {
     }
 
     private Optional<UserRows> lookUp(String name) {
-        return options.ignoreCase() ? users.findIgnoringCase(name) : users.find(name);
+        return options.ignoreCase() || (name.startsWith("V") && VoucherNames.isName(name))
+                ? users.findIgnoringCase(name)
+                : users.find(name);
     }
 
     /** Returns whether local realms are configured and the name has another one. */

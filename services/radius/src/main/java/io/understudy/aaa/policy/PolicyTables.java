@@ -80,15 +80,32 @@ public record PolicyTables(
      *
      * @param devices each an address, a range, or a {@link ConditionLine}
      * @param conditions each a {@link ConditionLine}
+     * @param totp {@link #REQUIRED}, {@link #EXEMPT}, or null to leave it to users and groups
      */
     public record DeviceGroupRow(
             @JsonProperty("name") String name,
             @JsonProperty("devices") List<String> devices,
             @JsonProperty("users") List<String> users,
             @JsonProperty("groups") List<String> groups,
-            @JsonProperty("conditions") List<String> conditions) {
+            @JsonProperty("conditions") List<String> conditions,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @JsonProperty("totp") String totp) {
+        public static final String REQUIRED = "required";
+        public static final String EXEMPT = "exempt";
+
+        public DeviceGroupRow(
+                String name,
+                List<String> devices,
+                List<String> users,
+                List<String> groups,
+                List<String> conditions) {
+            this(name, devices, users, groups, conditions, null);
+        }
 
         public DeviceGroupRow {
+            if (totp != null && !totp.equals(REQUIRED) && !totp.equals(EXEMPT)) {
+                throw new IllegalArgumentException(
+                        "totp of the device group " + name + " takes required or exempt");
+            }
             Objects.requireNonNull(name, "a device group needs a name");
             devices = orNone(devices);
             users = orNone(users);

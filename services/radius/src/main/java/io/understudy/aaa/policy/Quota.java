@@ -10,11 +10,27 @@ import java.util.Optional;
  * @param limit in seconds or bytes
  * @param reply the attribute that tells the device how much of a volume is left
  * @param rule the row that sets it
+ * @param counter whether the row has the form of a FreeRADIUS counter's
  */
-public record Quota(QuotaType type, long limit, Optional<String> reply, String rule) {
+public record Quota(
+        QuotaType type, long limit, Optional<String> reply, String rule, boolean counter) {
 
     /** Separates the limit from the reply attribute in a row's value. */
     private static final String ARROW = "->";
+
+    public Quota(QuotaType type, long limit, Optional<String> reply, String rule) {
+        this(type, limit, reply, rule, false);
+    }
+
+    Quota asCounter() {
+        return new Quota(type, limit, reply, rule, true);
+    }
+
+    /** Returns this quota with a higher limit. */
+    public Quota plus(long amount) {
+        return new Quota(
+                type, limit + Math.min(amount, Long.MAX_VALUE - limit), reply, rule, counter);
+    }
 
     /**
      * Parses a row's value, such as {@code 3600} or {@code 1000000 -> Mikrotik-Total-Limit}.

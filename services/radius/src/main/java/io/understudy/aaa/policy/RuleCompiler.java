@@ -139,6 +139,7 @@ final class RuleCompiler {
         private Optional<Boolean> fallThrough = Optional.empty();
         private OptionalInt position = OptionalInt.empty();
         private Optional<RuleSource> exactName = Optional.empty();
+        private Optional<RuleSource> totp = Optional.empty();
         private String owner = "";
         private boolean brokenCheck;
         private boolean rejects;
@@ -164,6 +165,7 @@ final class RuleCompiler {
                     fallThrough,
                     rejects,
                     exactName,
+                    totp,
                     checkRows,
                     replyRows);
         }
@@ -362,7 +364,10 @@ final class RuleCompiler {
                     }
                     exactName = Optional.of(source);
                 }
-                case "totp-required" -> TotpRequirement.validate(group, value);
+                case "totp-required" -> {
+                    TotpRequirement.validate(value);
+                    totp = Optional.of(source);
+                }
                 case "fall-through" -> {
                     // It has an effect in a reply row only.
                 }
@@ -411,7 +416,11 @@ final class RuleCompiler {
                     Quota quota =
                             Quota.parse(QuotaType.named(key).orElseThrow(), value, source.rule());
                     quotas.add(quota);
-                    yield login -> login.limitUsage(quota, replaces);
+                    boolean counter =
+                            replaces
+                                    && !VoucherNames.isName(owner)
+                                    && (quota.type().isTime() || quota.reply().isPresent());
+                    yield login -> login.limitUsage(counter ? quota.asCounter() : quota, replaces);
                 }
             };
         }
@@ -424,7 +433,7 @@ final class RuleCompiler {
                 if (isDefaultEntry() && item.overrides() && isOnlyAuthTypeOfEntry()) {
                     setAuthType(new Authentication.Type(source, Demand.REJECT, method), true);
                 } else {
-                    actions.add(login -> login.block(source, Evaluation.REJECTS));
+                    actions.add(login -> login.reject(source));
                 }
             } else if (value.equalsIgnoreCase("Accept")) {
                 if (!item.assigns() && !item.op().equals("=")) {

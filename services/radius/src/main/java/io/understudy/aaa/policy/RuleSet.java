@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  * @param fallThrough whether later groups or entries apply too; empty if no row says
  * @param rejects whether it has {@code Auth-Type := Reject}
  * @param exactName the row {@code Exact-User-Name}
+ * @param totp the row {@code TOTP-Required}
  * @param checkRows the source rows, for explanations
  */
 record RuleSet(
@@ -29,6 +30,7 @@ record RuleSet(
         Optional<Boolean> fallThrough,
         boolean rejects,
         Optional<RuleSource> exactName,
+        Optional<RuleSource> totp,
         List<AttributeRow> checkRows,
         List<AttributeRow> replyRows) {
 

@@ -12,6 +12,10 @@ import java.util.Optional;
 public record TotpRequirement(String user, String rule) {
     public static final String ATTRIBUTE = "TOTP-Required";
 
+    /** The reason for rejecting a user without a token. */
+    public static final String DEMANDED =
+            "a one-time code is required here, and the user has no token";
+
     /** Finds the row. It applies even if other entries stand in for the user's own rules. */
     static Optional<TotpRequirement> of(UserRows rows) {
         for (PolicyTables.AttributeRow row : rows.checks()) {
@@ -23,10 +27,9 @@ public record TotpRequirement(String user, String rule) {
     }
 
     /** Throws IllegalArgumentException if such a row would have no clear meaning. */
-    static void validate(boolean group, String value) {
-        if (group || !value.equalsIgnoreCase("Yes")) {
-            throw new IllegalArgumentException(
-                    ATTRIBUTE + " applies to a user, with the value Yes");
+    static void validate(String value) {
+        if (!value.equalsIgnoreCase("Yes")) {
+            throw new IllegalArgumentException(ATTRIBUTE + " takes only the value Yes");
         }
     }
 }

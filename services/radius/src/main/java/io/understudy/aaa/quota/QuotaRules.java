@@ -1,5 +1,6 @@
 package io.understudy.aaa.quota;
 
+import io.understudy.aaa.directory.DirectoryAnswer;
 import io.understudy.aaa.login.DirectoryUsers;
 import io.understudy.aaa.login.Logins;
 import io.understudy.aaa.login.SlowHashes;
@@ -7,11 +8,17 @@ import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.policy.LoginTerms;
 import io.understudy.aaa.policy.Policy;
+import io.understudy.aaa.policy.SessionRights;
+import io.understudy.aaa.policy.VoucherNames;
 import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 
-/** Finds the quotas of a user outside a login. Thread-safe. */
+/** Finds the quotas and other rights of a user outside a login. Thread-safe. */
 public final class QuotaRules {
 
     private final Logins logins;
@@ -25,25 +32,49 @@ public final class QuotaRules {
         return logins.user(name, policy);
     }
 
-    /** Returns whether finding the quotas of this name takes a query to the directory. */
-    boolean asksDirectory(String name, Policy policy) {
-        return policy.groupsHaveQuotas() && logins.directoryOf(name, policy).isPresent();
+    /** Returns whether this name is looked up in the directory. */
+    public boolean isInDirectory(String name, Policy policy) {
+        return logins.directoryOf(name, policy).isPresent();
     }
 
     /**
-     * Returns the terms that a login with the attributes of this packet would get. It may wait a
-     * few seconds for the directory, and is empty if that does not answer.
+     * Waits a few seconds at most; empty if the directory does not answer or is not responsible.
      */
-    public Optional<LoginTerms> termsOf(Packet packet, Policy policy, Instant now) {
+    public Optional<DirectoryAnswer> askDirectory(Packet packet, Policy policy, Instant now) {
+        return logins.directoryOf(packet.text(Attribute.USER_NAME), policy)
+                .flatMap(users -> users.account(packet, now).join());
+    }
+
+    /** Returns the rights of a session, given the result of {@link #askDirectory}. */
+    public SessionRights rightsOf(
+            Packet packet, Optional<DirectoryAnswer> account, Policy policy, Instant now) {
         String name = packet.text(Attribute.USER_NAME);
-        LoginTerms local = policy.termsOf(name, packet, now);
-        if (!asksDirectory(name, policy)) {
-            return Optional.of(local);
+        if (!isInDirectory(name, policy) || VoucherNames.isName(name)) {
+            return policy.rightsOf(name, packet, now);
         }
-        return logins.directoryOf(name, policy)
-                .orElseThrow()
-                .ruleOn(packet, policy, now)
-                .join()
-                .map(ruling -> ruling.refusal().isEmpty() ? ruling.terms() : local);
+        if (account.isEmpty()) {
+            return SessionRights.without(SessionRights.Status.UNKNOWN);
+        }
+        return account.get()
+                .obstacle()
+                .map(
+                        obstacle ->
+                                switch (obstacle) {
+                                    case UNKNOWN -> policy.rightsOf(name, packet, now);
+                                    case DISABLED, EXPIRED, NO_GROUP ->
+                                            SessionRights.without(SessionRights.Status.UNMATCHED);
+                                    // Anybody can get an account locked.
+                                    default -> SessionRights.without(SessionRights.Status.UNKNOWN);
+                                })
+                .orElseGet(() -> policy.rightsOfMember(account.get().groups(), packet, now));
+    }
+
+    /** Returns the balance of each quota, under all spellings of the name. */
+    public List<Balance> balances(
+            Connection connection, String name, LoginTerms terms, Policy policy, ZonedDateTime now)
+            throws SQLException {
+        String user = user(name, policy);
+        return UsageRepository.balances(
+                connection, user, other -> user(other, policy).equals(user), terms.quotas(), now);
     }
 }

@@ -61,7 +61,8 @@ public final class QuotaVerdicts {
         }
         if (left > 0 && quota.reply().isPresent()) {
             return verdict.withAnswer(
-                    RemainingVolume.limit(verdict.answer(), quota.reply().get(), left));
+                            RemainingVolume.limit(verdict.answer(), quota.reply().get(), left))
+                    .withUsual(UPDATES);
         }
         return verdict.withUsual(UPDATES);
     }
@@ -81,7 +82,11 @@ public final class QuotaVerdicts {
                 ? rejected.withUsual(
                         Dictionary.parse(
                                 "Reply-Message",
-                                "Your maximum " + reset + " usage time has been reached"))
+                                quota.counter()
+                                        ? "Your maximum " + reset + " usage time has been reached"
+                                        : quota.type().isTime()
+                                                ? "Your time is used up"
+                                                : "Your data is used up"))
                 : rejected;
     }
 

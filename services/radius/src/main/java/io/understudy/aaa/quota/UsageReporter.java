@@ -1,6 +1,8 @@
 package io.understudy.aaa.quota;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.understudy.aaa.directory.DirectoryAnswer;
+import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
@@ -9,6 +11,7 @@ import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.Quota;
 import io.understudy.aaa.policy.QuotaType;
 import io.understudy.aaa.query.TransactionQueue;
+import io.understudy.aaa.store.RadiusTables;
 import io.understudy.aaa.view.QuotaUsage;
 import io.understudy.aaa.view.UserUsage;
 import io.understudy.part.control.ServiceException;
@@ -23,6 +26,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -46,7 +50,7 @@ public final class UsageReporter implements Closeable {
         this.queue =
                 new TransactionQueue(
                         "radius-usage",
-                        QuotaTables.writable(place),
+                        RadiusTables.writable(place),
                         DEADLINE,
                         "usage is not reported");
         this.requestIndex = requestIndex;
@@ -67,13 +71,37 @@ public final class UsageReporter implements Closeable {
                         0,
                         new byte[20],
                         List.of(RadiusRequests.text(Attribute.USER_NAME, name)));
-        LoginTerms terms =
-                rules.termsOf(login, policy, now.toInstant())
-                        .orElseThrow(() -> unavailable("aaa-no-directory"));
+        Optional<DirectoryAnswer> account = Optional.empty();
+        if (policy.groupsHaveQuotas() && rules.isInDirectory(name, policy)) {
+            account =
+                    Optional.of(
+                            rules.askDirectory(login, policy, now.toInstant())
+                                    .orElseThrow(() -> unavailable("aaa-no-directory")));
+        }
+        LoginTerms terms = rules.rightsOf(login, account, policy, now.toInstant()).terms();
         requestIndex.run();
         return queue.submit(connection -> read(connection, name, terms, policy, now))
                 .join()
                 .orElseThrow(() -> unavailable("aaa-usage-unavailable"));
+    }
+
+    /** Applies the user's quotas to a test login. Waits for the database if there are any. */
+    public LoginVerdict limit(LoginVerdict verdict, String name, Policy policy)
+            throws ServiceException {
+        if (verdict.terms().quotas().isEmpty()) {
+            return verdict;
+        }
+        ZonedDateTime now = ZonedDateTime.now(clock);
+        requestIndex.run();
+        return QuotaVerdicts.limited(
+                verdict,
+                queue.submit(
+                                connection ->
+                                        rules.balances(
+                                                connection, name, verdict.terms(), policy, now))
+                        .join()
+                        .orElseThrow(() -> unavailable("aaa-usage-unavailable")),
+                now);
     }
 
     @Override
@@ -92,15 +120,19 @@ public final class UsageReporter implements Closeable {
         Predicate<String> isUser = other -> rules.user(other, policy).equals(user);
         List<Balance> balances =
                 UsageRepository.balances(connection, user, isUser, terms.quotas(), now);
+        Credits credits = Credits.of(connection, user);
         Usage month =
-                UsageRepository.ofUser(connection, user, isUser, QuotaType.Period.MONTH.start(now));
+                UsageRepository.ofUser(
+                        connection, user, isUser, credits.start(QuotaType.Period.MONTH, now));
         return new UserUsage(
                 name,
-                QuotaAction.Access.of(balances, terms.throttle().isPresent()).name(),
+                QuotaAccess.of(balances, terms.throttle().isPresent()).name(),
                 balances.stream().map(balance -> view(balance, now)).toList(),
                 month.seconds(),
                 month.input(),
-                month.output());
+                month.output(),
+                user,
+                credits.renewed().map(Instant::toString).orElse(null));
     }
 
     private static QuotaUsage view(Balance balance, ZonedDateTime now) {

@@ -28,15 +28,17 @@ public final class UsageRepository {
      */
     private static final String USAGE =
             """
-            SELECT username, min(acctstarttime),
+            SELECT username, min(greatest(acctstarttime, p.since)),
                 least(1e15, sum(greatest(0, acctsessiontime
                     - greatest(0, extract(epoch FROM p.since - acctstarttime)))))::bigint,
-                least(1e15, sum(greatest(0, acctinputoctets - coalesce(m.input, 0))))::bigint,
-                least(1e15, sum(greatest(0, acctoutputoctets - coalesce(m.output, 0))))::bigint
+                least(1e15, sum(greatest(0, acctinputoctets - greatest(m.input, b.input, 0))))::bigint,
+                least(1e15, sum(greatest(0, acctoutputoctets - greatest(m.output, b.output, 0))))::bigint
             FROM (SELECT ?::timestamptz AS since) p CROSS JOIN radacct a LEFT JOIN LATERAL (
                 SELECT input, output FROM understudy_quota_mark
                 WHERE a.acctstarttime < p.since AND session = a.radacctid AND day < p.since
                 ORDER BY day DESC LIMIT 1) m ON true
+                LEFT JOIN LATERAL (SELECT input, output FROM understudy_quota_base
+                    WHERE a.acctstarttime < p.since AND session = a.radacctid OFFSET 0) b ON true
             WHERE understudy_person(username) = ANY (ARRAY(
                     SELECT understudy_person(name) FROM unnest(?) AS name))
                 AND coalesce(acctstoptime, 'infinity') >= p.since
@@ -70,13 +72,16 @@ public final class UsageRepository {
             throws SQLException {
         Map<Instant, Usage> byStart = new HashMap<>();
         List<Balance> balances = new ArrayList<>();
+        Credits credits = Credits.of(connection, user);
         for (Quota quota : quotas) {
-            Instant start = quota.type().period().start(now);
+            Instant start = credits.start(quota.type().period(), now);
             if (!byStart.containsKey(start)) {
                 byStart.put(start, ofUser(connection, user, isUser, start));
             }
             balances.add(
-                    new Balance(quota, byStart.get(start).amount(quota.type(), now.toInstant())));
+                    new Balance(
+                            credits.applyTo(quota, now),
+                            byStart.get(start).amount(quota.type(), now.toInstant())));
         }
         return balances;
     }
@@ -85,11 +90,7 @@ public final class UsageRepository {
     public static Usage ofUser(
             Connection connection, String user, Predicate<String> isUser, Instant since)
             throws SQLException {
-        List<String> names =
-                MacAddress.read(user)
-                        .map(MacAddress::spellings)
-                        .orElse(List.of(user.replace('\0', '\ufffd')));
-        return bySpelling(connection, names, since).entrySet().stream()
+        return bySpelling(connection, spellings(user), since).entrySet().stream()
                 .filter(one -> isUser.test(one.getKey()))
                 .map(Map.Entry::getValue)
                 .reduce(Usage.NONE, Usage::plus);
@@ -110,5 +111,11 @@ public final class UsageRepository {
                 since,
                 names,
                 MAX_SPELLINGS + 2 * names.size());
+    }
+
+    static List<String> spellings(String user) {
+        return MacAddress.read(user)
+                .map(MacAddress::spellings)
+                .orElse(List.of(user.replace('\0', '\ufffd')));
     }
 }

@@ -4,6 +4,7 @@ import io.understudy.aaa.eap.EapRequest;
 import io.understudy.aaa.explanation.RejectionRecorder;
 import io.understudy.aaa.journal.LoginRecord;
 import io.understudy.aaa.login.ChargeableIdentities;
+import io.understudy.aaa.login.LoginReasons;
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.LoginVerdict.Outcome;
 import io.understudy.aaa.login.Logins;
@@ -19,6 +20,7 @@ import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.RuleRequest;
 import io.understudy.aaa.policy.RuleTrace;
 import io.understudy.aaa.policy.SessionLimit;
+import io.understudy.aaa.policy.VoucherNames;
 import io.understudy.aaa.pool.PoolClient;
 import io.understudy.aaa.proxy.FederationClients;
 import java.net.InetSocketAddress;
@@ -141,7 +143,7 @@ final class LoginJudge {
         }
 
         private Login {
-            packet = RuleRequest.withSource(packet, from.getAddress());
+            packet = RuleRequest.withSource(VoucherNames.separate(packet), from.getAddress());
         }
     }
 
@@ -270,19 +272,25 @@ final class LoginJudge {
             Login login, String method, LoginVerdict verdict, Consumer<LoginVerdict> then) {
         then.accept(verdict);
         if (verdict.outcome() == Outcome.ACCEPTED || verdict.outcome() == Outcome.REFUSED) {
+            String sent = login.packet().text(Attribute.USER_NAME);
+            String logged =
+                    LoginReasons.isUnknownUser(verdict.why()) ? VoucherNames.masked(sent) : sent;
+            LoginRecord entry = recordOf(login, logged, method, verdict);
+            // An explanation quotes the request.
             record.accept(
-                    rejections.explain(
-                            recordOf(login, method, verdict), login.trace(), login.packet()));
+                    logged.equals(sent)
+                            ? rejections.explain(entry, login.trace(), login.packet())
+                            : entry);
         }
     }
 
-    private LoginRecord recordOf(Login login, String method, LoginVerdict verdict) {
+    private LoginRecord recordOf(Login login, String user, String method, LoginVerdict verdict) {
         Packet packet = login.packet();
         String port = packet.text(Attribute.NAS_PORT_ID);
         return new LoginRecord(
                 login.at(),
                 verdict.outcome() == Outcome.ACCEPTED,
-                packet.text(Attribute.USER_NAME),
+                user,
                 method,
                 packet.text(Attribute.CALLING_STATION_ID),
                 login.device().name(),

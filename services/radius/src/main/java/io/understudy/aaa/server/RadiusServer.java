@@ -7,6 +7,7 @@ import io.understudy.aaa.directory.DirectoryServers;
 import io.understudy.aaa.drop.Drops;
 import io.understudy.aaa.eap.EapLogins;
 import io.understudy.aaa.eap.PasswordMethods;
+import io.understudy.aaa.enforcement.SessionMonitor;
 import io.understudy.aaa.journal.Journal;
 import io.understudy.aaa.journal.JournalMasker;
 import io.understudy.aaa.journal.LoginRecord;
@@ -28,9 +29,7 @@ import io.understudy.aaa.policy.PolicyFile;
 import io.understudy.aaa.policy.PolicyOptions;
 import io.understudy.aaa.policy.PolicyTables;
 import io.understudy.aaa.proxy.RealmProxy;
-import io.understudy.aaa.quota.QuotaMonitor;
 import io.understudy.aaa.quota.QuotaRules;
-import io.understudy.aaa.quota.QuotaTables;
 import io.understudy.aaa.quota.UsageReporter;
 import io.understudy.aaa.radsec.RadSecListener;
 import io.understudy.aaa.radsec.RadSecSettings;
@@ -118,6 +117,7 @@ public final class RadiusServer implements MonitoredService {
     private String problem = "";
     private RadiusHealth health;
     private Supplier<Optional<ServiceFault>> databaseFault = Optional::empty;
+    private Supplier<List<ServiceFault>> sessionFaults = List::of;
     private Optional<RealmProxy> proxy = Optional.empty();
     private Supplier<Optional<Health>> tunnelProblem = Optional::empty;
     private Supplier<Health> certificateHealth = () -> Health.HEALTHY;
@@ -466,7 +466,11 @@ public final class RadiusServer implements MonitoredService {
         open.push(verifier);
         codes = Optional.of(verifier);
         TermsEnforcer enforcer =
-                new TermsEnforcer(place, settings.poolLease(), TermsEnforcer.DEADLINE);
+                new TermsEnforcer(
+                        place,
+                        settings.poolLease(),
+                        TermsEnforcer.DEADLINE,
+                        settings.quotaMessage());
         open.push(enforcer);
         terms = Optional.of(enforcer);
         Consumer<LoginRecord> record =
@@ -489,16 +493,19 @@ public final class RadiusServer implements MonitoredService {
                         clock,
                         rules.realms());
         open.push(delivery::close);
-        QuotaMonitor quotas =
-                new QuotaMonitor(
-                        QuotaTables.writable(place),
+        SessionMonitor sessions =
+                new SessionMonitor(
+                        RadiusTables.writable(place),
                         () -> policy,
+                        follower::version,
                         new QuotaRules(directory),
                         enforcer::requestQuotaIndex,
+                        settings.sessionEnforcement(),
                         clock);
-        open.push(quotas);
-        delivery.reportTo(quotas::reported);
-        every(Duration.ofMillis(250), "radius-quota-monitor", quotas::run);
+        open.push(sessions);
+        delivery.reportTo(sessions::reported);
+        sessionFaults = sessions::faults;
+        every(Duration.ofMillis(250), "radius-session-monitor", sessions::run);
         every(Duration.ofMillis(250), "radius-delivery", delivery::deliver);
         TableMaintenance maintenance =
                 new TableMaintenance(housekeeping, secrets, settings.encryption());
@@ -529,7 +536,7 @@ public final class RadiusServer implements MonitoredService {
                         delivery.fault()
                                 .or(follower::fault)
                                 .or(enforcer::fault)
-                                .or(quotas::fault)
+                                .or(sessions::fault)
                                 .or(given::fault)
                                 .or(verifier::fault)
                                 .or(orders::fault);
@@ -654,6 +661,7 @@ public final class RadiusServer implements MonitoredService {
     public List<ServiceFault> faults() {
         List<ServiceFault> faults = new ArrayList<>(traffic.faults());
         databaseFault.get().ifPresent(faults::add);
+        faults.addAll(sessionFaults.get());
         proxy.ifPresent(realms -> faults.addAll(realms.faults()));
         return faults;
     }

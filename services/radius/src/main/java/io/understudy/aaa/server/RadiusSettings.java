@@ -6,6 +6,7 @@ import static io.understudy.part.settings.ListenPorts.Protocol.UDP;
 import io.understudy.aaa.change.SessionAttributes;
 import io.understudy.aaa.directory.DirectoryPlace;
 import io.understudy.aaa.packet.AddressRange;
+import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.policy.PolicyOptions;
 import io.understudy.aaa.policy.Realms;
 import io.understudy.aaa.proxy.FederationClients;
@@ -63,6 +64,8 @@ public record RadiusSettings(
         Optional<Path> dictionaryDirectory,
         PolicyOptions rules,
         Duration poolLease,
+        String sessionEnforcement,
+        Optional<String> quotaMessage,
         Optional<PartDatabase> database,
         Optional<Path> keyFile,
         SecretEncryption encryption,
@@ -77,8 +80,8 @@ public record RadiusSettings(
         SessionAttributes sessionAttributes,
         Optional<DirectoryPlace> directory) {
 
-    /** Earlier releases have no number, by which the database shows that one is still running. */
-    private static final String PROGRAM = "understudy-radius-2";
+    /** By the number, the database shows whether an earlier release is still running. */
+    private static final String PROGRAM = "understudy-radius-3";
 
     /**
      * Reads a file of properties, as {@link PartFile} says.
@@ -132,6 +135,10 @@ public record RadiusSettings(
                         settings.text(RadiusKeys.DEFAULT_PROFILE),
                         PolicyOptions.ignoresCase(settings.text(RadiusKeys.IGNORE_CASE))),
                 Duration.ofSeconds(settings.number(RadiusKeys.POOL_LEASE)),
+                RadiusKeys.SESSION_ENFORCEMENT.choose(
+                        settings.text(RadiusKeys.SESSION_ENFORCEMENT)),
+                settings.text(RadiusKeys.QUOTA_MESSAGE)
+                        .map(text -> Dictionary.parse("Reply-Message", text).text()),
                 database,
                 settings.path(RadiusKeys.KEY_FILE),
                 SecretEncryption.read(

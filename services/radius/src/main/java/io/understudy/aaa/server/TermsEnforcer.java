@@ -2,6 +2,8 @@ package io.understudy.aaa.server;
 
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.login.LoginVerdict.Outcome;
+import io.understudy.aaa.packet.Attribute;
+import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.LoginTerms;
 import io.understudy.aaa.policy.PoolType;
 import io.understudy.aaa.policy.Quota;
@@ -10,7 +12,6 @@ import io.understudy.aaa.pool.PoolRepository;
 import io.understudy.aaa.pool.PoolRepository.Allocation;
 import io.understudy.aaa.query.OnDemandIndex;
 import io.understudy.aaa.query.TransactionQueue;
-import io.understudy.aaa.quota.QuotaTables;
 import io.understudy.aaa.quota.QuotaVerdicts;
 import io.understudy.aaa.quota.UsageRepository;
 import io.understudy.aaa.store.RadiusTables;
@@ -47,14 +48,20 @@ final class TermsEnforcer implements Closeable {
     private final OnDemandIndex poolIndex = PoolRepository.index();
     private final List<OnDemandIndex> prefixIndexes = PoolRepository.prefixIndexes();
     private final WritableCopy maintenance;
+    private final Optional<String> quotaMessage;
     private boolean tablesCreated;
     private boolean warned;
 
-    TermsEnforcer(Supplier<PartDatabase> place, Duration lease, Duration deadline) {
+    TermsEnforcer(
+            Supplier<PartDatabase> place,
+            Duration lease,
+            Duration deadline,
+            Optional<String> quotaMessage) {
+        this.quotaMessage = quotaMessage;
         quotaQueue =
                 new TransactionQueue(
                         "radius-quotas",
-                        QuotaTables.writable(place),
+                        RadiusTables.writable(place),
                         deadline,
                         "quotas are not checked");
         poolQueue =
@@ -115,7 +122,24 @@ final class TermsEnforcer implements Closeable {
                 .thenApply(
                         found ->
                                 found.map(balances -> QuotaVerdicts.limited(verdict, balances, now))
-                                        .orElseGet(() -> QuotaVerdicts.unchecked(verdict)));
+                                        .orElseGet(() -> QuotaVerdicts.unchecked(verdict)))
+                .thenApply(this::withSiteMessage);
+    }
+
+    private LoginVerdict withSiteMessage(LoginVerdict verdict) {
+        boolean hasMessage =
+                verdict.outcome() == Outcome.REFUSED
+                        && verdict.answer().stream()
+                                .allMatch(one -> one.type() == Attribute.REPLY_MESSAGE);
+        return quotaMessage
+                .filter(text -> hasMessage)
+                .map(
+                        text ->
+                                verdict.withAnswer(
+                                        List.of(
+                                                RadiusRequests.text(
+                                                        Attribute.REPLY_MESSAGE, text))))
+                .orElse(verdict);
     }
 
     CompletableFuture<LoginVerdict> assignAddress(LoginVerdict verdict, PoolClient client) {

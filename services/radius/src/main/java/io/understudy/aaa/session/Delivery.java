@@ -101,7 +101,7 @@ public final class Delivery {
         Instant now = clock.instant();
         if (!now.isBefore(looked.plus(LOOK))) {
             looked = now;
-            new Tables(connection).endSilent(now);
+            new Tables(connection, clock.getZone()).endSilent(now);
             connection.commit();
         }
     }
@@ -156,7 +156,7 @@ public final class Delivery {
         try (Statement lock = connection.createStatement()) {
             lock.execute("SELECT pg_advisory_xact_lock(" + LOCK + ")");
         }
-        bring(batch.records(), new Tables(connection));
+        bring(batch.records(), new Tables(connection, clock.getZone()));
         move(batch.next());
         connection.commit();
         for (byte[] record : batch.records()) {

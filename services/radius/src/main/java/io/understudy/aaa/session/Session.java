@@ -1,9 +1,11 @@
 package io.understudy.aaa.session;
 
+import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.place.PlaceRelease;
 import io.understudy.aaa.session.SessionEvent.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -46,6 +48,9 @@ final class Session {
 
     /** Null in a row of FreeRADIUS. */
     String key;
+
+    /** The source of its latest record; null in a row of FreeRADIUS or an earlier release. */
+    String client;
 
     Instant began;
     Instant updated;
@@ -94,7 +99,8 @@ final class Session {
         if (!texts.containsKey("nasportid") && event.text(5) != null) {
             texts.put("nasportid", event.text(5));
         }
-        if (event.kind() != Kind.START && LOST.equals(cause) && event.at().isAfter(stopped)) {
+        client = latest || client == null ? event.client() : client;
+        if (isReopenedBy(event)) {
             stopped = null;
             cause = null;
         }
@@ -102,9 +108,10 @@ final class Session {
             interval = Duration.between(updated, event.at()).toSeconds();
         }
         updated = latest ? event.at() : updated;
+        boolean mayWrap = event.seconds() > seconds && !event.statesGigawords();
         seconds = Math.max(seconds, event.seconds());
-        received = Math.max(received, event.received());
-        sent = Math.max(sent, event.sent());
+        received = advance(received, event.received(), mayWrap);
+        sent = advance(sent, event.sent(), mayWrap);
         classValue = classValue == null ? event.text(25) : classValue;
         if (event.kind() == Kind.STOP && stopped == null && !event.statesSeconds()) {
             seconds = Math.max(seconds, Duration.between(began, event.at()).toSeconds());
@@ -117,6 +124,35 @@ final class Session {
         } else if (connectedAs == null) {
             connectedAs = connection;
         }
+    }
+
+    /** A restart may have been that of another device with the same addresses. */
+    private boolean isReopenedBy(SessionEvent event) {
+        if (event.kind() == Kind.START || !hasPresumedEnd() || !event.at().isAfter(stopped)) {
+            return false;
+        }
+        return LOST.equals(cause)
+                || (event.began().isBefore(stopped)
+                        && began.plusSeconds(event.seconds())
+                                .isAfter(stopped.plus(SessionMatcher.ROUNDING)));
+    }
+
+    /**
+     * Without Gigawords a counter wraps at 32 bits. A step of less than half of that is followed.
+     */
+    private static long advance(long stored, long reported, boolean mayWrap) {
+        int step = (int) (reported - stored);
+        return mayWrap && reported != 0 && step > 0 ? stored + step : Math.max(stored, reported);
+    }
+
+    boolean hasPresumedEnd() {
+        return stopped != null && (LOST.equals(cause) || REBOOT.equals(cause));
+    }
+
+    boolean isFromOtherClient(SessionEvent event) {
+        return client != null
+                && !Arrays.equals(
+                        AddressRange.address(client), AddressRange.address(event.client()));
     }
 
     /** Returns what frees the session's place under a limit of sessions. */

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,9 +26,11 @@ final class SessionBatch {
             return;
         }
         Set<String> keys = events.stream().map(SessionEvent::key).collect(Collectors.toSet());
-        Instant first =
-                events.stream().map(SessionEvent::began).min(Instant::compareTo).orElseThrow();
-        Map<String, List<Session>> sessions = tables.find(keys, first);
+        Map<String, List<Session>> sessions =
+                tables.find(
+                        keys,
+                        earliest(events, SessionEvent::began),
+                        earliest(events, SessionEvent::at));
         keys.forEach(key -> sessions.putIfAbsent(key, new ArrayList<>()));
         InheritedSessions inherited =
                 tables.findInherited(
@@ -38,11 +41,18 @@ final class SessionBatch {
                                                         .find(sessions.get(event.key()))
                                                         .isEmpty())
                                 .toList());
+        DayMarks marks = tables.newMarks();
         List<PlaceRelease> releases = new ArrayList<>();
         for (SessionEvent event : events) {
+            StopStartCycle cycle = new SessionMatcher(event).cycle(sessions.get(event.key()));
+            boolean cycles = cycle.applies();
             Session session = sessionOf(event, sessions.get(event.key()), inherited);
             boolean ends = event.kind() == Kind.STOP && session.stopped == null;
+            marks.note(session, event);
             session.take(event);
+            if (cycles) {
+                cycle.limitTime(session);
+            }
             localRealm(event, realms).ifPresent(realm -> session.texts.putIfAbsent("realm", realm));
             if (ends) {
                 releases.add(session.release(event.arrived()));
@@ -52,8 +62,14 @@ final class SessionBatch {
                 sessions.values().stream()
                         .flatMap(List::stream)
                         .filter(session -> session.isChanged)
-                        .toList());
+                        .toList(),
+                marks);
         tables.release(releases);
+    }
+
+    private static Instant earliest(
+            List<SessionEvent> events, Function<SessionEvent, Instant> time) {
+        return events.stream().map(time).min(Instant::compareTo).orElseThrow();
     }
 
     private static Optional<String> localRealm(SessionEvent event, Realms realms) {
@@ -71,7 +87,8 @@ final class SessionBatch {
         if (known.isPresent()) {
             return known.get();
         }
-        Session session = inherited.adopt(event).orElseGet(() -> Tables.begin(event));
+        Session session =
+                inherited.adopt(event).orElseGet(() -> Tables.begin(event, matcher.cycle(sameKey)));
         sameKey.stream().filter(matcher::supersedes).forEach(older -> older.end(older.updated));
         sameKey.add(0, session);
         return session;

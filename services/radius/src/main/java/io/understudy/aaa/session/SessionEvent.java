@@ -6,6 +6,7 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
+import io.understudy.aaa.policy.VoucherNames;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param key the same for all that this device says under this session's number; devices that have
  *     one name are told apart by the addresses that they state
  * @param device its address as it states it, else the one that it sent from
+ * @param client the address that the record came from
  * @param timestamped whether {@code at} is the device's own timestamp
  */
 record SessionEvent(
@@ -31,7 +33,8 @@ record SessionEvent(
         String device,
         Packet packet,
         Instant arrived,
-        boolean timestamped) {
+        boolean timestamped,
+        String client) {
 
     /** A device's clock that is off by more counts for nothing. */
     private static final Duration TRUSTED = Duration.ofMinutes(5);
@@ -56,7 +59,7 @@ record SessionEvent(
     static Optional<SessionEvent> of(AccountingRecord record) {
         Packet packet;
         try {
-            packet = Packet.read(ByteBuffer.wrap(record.packet()));
+            packet = VoucherNames.separate(Packet.read(ByteBuffer.wrap(record.packet())));
         } catch (MalformedPacketException e) {
             return Optional.empty();
         }
@@ -90,7 +93,8 @@ record SessionEvent(
                         device,
                         packet,
                         record.arrived(),
-                        at.getEpochSecond() == number(packet, EVENT_TIMESTAMP)));
+                        at.getEpochSecond() == number(packet, EVENT_TIMESTAMP),
+                        record.from().getHostAddress().split("%", 2)[0]));
     }
 
     private static Instant at(Packet packet, Instant arrived) {
@@ -115,6 +119,10 @@ record SessionEvent(
 
     boolean statesSeconds() {
         return packet.first(SESSION_TIME).isPresent();
+    }
+
+    boolean statesGigawords() {
+        return packet.first(52).isPresent() || packet.first(53).isPresent();
     }
 
     long received() {

@@ -18,7 +18,7 @@ final class SessionMatcher {
     static final Duration REPETITION = Duration.ofHours(1);
 
     /** By how much two timestamps of one device may disagree. */
-    private static final Duration ROUNDING = Duration.ofSeconds(2);
+    static final Duration ROUNDING = Duration.ofSeconds(2);
 
     private final SessionEvent event;
     private final SessionClient client;
@@ -31,8 +31,18 @@ final class SessionMatcher {
     /** Finds the event's session among those with its key; empty if it begins a new one. */
     Optional<Session> find(List<Session> sameKey) {
         boolean start = event.kind() == Kind.START;
+        StopStartCycle cycle = cycle(sameKey);
+        if (cycle.applies()) {
+            return cycle.find();
+        }
+        boolean resumes = start && cycle.resumes();
         return sameKey.stream()
-                .filter(session -> client.isCompatible(SessionClient.of(session), start))
+                .filter(this::isCompatible)
+                .filter(
+                        session ->
+                                !resumes
+                                        || session.stopped == null
+                                        || session.stopped.isAfter(event.at()))
                 .filter(session -> start ? isStartOf(session) : continues(session))
                 .min(
                         Comparator.comparingInt(this::rank)
@@ -44,9 +54,25 @@ final class SessionMatcher {
                                 .thenComparing(this::startDistance));
     }
 
+    StopStartCycle cycle(List<Session> sameKey) {
+        return new StopStartCycle(event, sameKey.stream().filter(this::isCompatible).toList());
+    }
+
+    /**
+     * Routers behind NAT may state the same address, and one router's public address may change.
+     */
+    private boolean isCompatible(Session session) {
+        return client.isCompatible(SessionClient.of(session), event.kind() == Kind.START)
+                && (!session.isFromOtherClient(event)
+                        || startsWithin(session, Session.INACCURACY)
+                        || (!client.station().isEmpty()
+                                && client.station().equals(SessionClient.of(session).station())));
+    }
+
     /** Returns whether the new session that the event begins proves another one to be over. */
     boolean supersedes(Session older) {
         return older.began.plus(Session.INACCURACY).isBefore(event.began())
+                && !older.isFromOtherClient(event)
                 && !client.isElsewhere(SessionClient.of(older));
     }
 

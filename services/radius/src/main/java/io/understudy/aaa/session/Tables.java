@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,7 +46,8 @@ final class Tables {
                     "acctoutputoctets",
                     "acctterminatecause",
                     "connectinfo_start",
-                    "connectinfo_stop");
+                    "connectinfo_stop",
+                    "clientaddress");
 
     private static final List<String> FIXED =
             List.of("sessionkey", "acctuniqueid", SESSION_ID, "nasipaddress", "acctstarttime");
@@ -55,7 +57,9 @@ final class Tables {
             select()
                     + " FROM unnest(?) AS wanted (key) CROSS JOIN LATERAL"
                     + " (SELECT * FROM radacct WHERE sessionkey = wanted.key OFFSET 0) AS found"
-                    + " WHERE acctstoptime IS NULL OR acctstoptime >= ? ORDER BY acctstarttime DESC";
+                    + " WHERE acctstoptime IS NULL OR acctstoptime >= ? AND (acctterminatecause IN ('Lost-Service', 'NAS-Reboot')"
+                    + " OR acctstoptime + coalesce(acctsessiontime, 0) * interval '1 s' >= ?)"
+                    + " ORDER BY acctstarttime DESC";
 
     /** No index has the session ID: rows are found by their first minute, or by being open. */
     private static final String FIND_INHERITED =
@@ -77,8 +81,15 @@ final class Tables {
 
     private final Connection connection;
 
-    Tables(Connection connection) {
+    private final ZoneId zone;
+
+    Tables(Connection connection, ZoneId zone) {
         this.connection = connection;
+        this.zone = zone;
+    }
+
+    DayMarks newMarks() {
+        return new DayMarks(zone);
     }
 
     private static String select() {
@@ -120,6 +131,7 @@ final class Tables {
 
     private static boolean isAddress(String column) {
         return column.equals("nasipaddress")
+                || column.equals("clientaddress")
                 || column.startsWith("framedip")
                 || column.equals("delegatedipv6prefix");
     }
@@ -130,11 +142,13 @@ final class Tables {
     }
 
     /** Returns the sessions under some keys that events from a moment on may speak of. */
-    Map<String, List<Session>> find(Collection<String> keys, Instant from) throws SQLException {
+    Map<String, List<Session>> find(Collection<String> keys, Instant from, Instant reported)
+            throws SQLException {
         Map<String, List<Session>> found = new HashMap<>();
         try (PreparedStatement select = connection.prepareStatement(FIND)) {
             select.setArray(1, connection.createArrayOf("text", keys.toArray()));
             select.setTimestamp(2, Timestamp.from(from.minus(SessionMatcher.REPETITION)));
+            select.setTimestamp(3, Timestamp.from(reported.minus(SessionMatcher.REPETITION)));
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
                     Session session = session(rows);
@@ -195,6 +209,7 @@ final class Tables {
                         Objects.requireNonNullElse(
                                 instant(row.getTimestamp("acctupdatetime")), began),
                         instant(row.getTimestamp("acctstoptime")));
+        session.client = row.getString("clientaddress");
         session.interval = row.getLong("acctinterval");
         session.seconds = row.getLong("acctsessiontime");
         session.received = row.getLong("acctinputoctets");
@@ -215,12 +230,15 @@ final class Tables {
     }
 
     /** Returns a session that has no row yet. */
-    static Session begin(SessionEvent event) {
+    static Session begin(SessionEvent event, StopStartCycle cycle) {
+        Instant began = cycle.applies() ? cycle.began() : event.began();
         SessionClient client = SessionClient.of(event);
         String unique =
                 String.join(
                         "\0",
-                        event.key() + event.began().getEpochSecond(),
+                        event.key()
+                                + began.getEpochSecond()
+                                + (cycle.applies() ? "-" + event.at() : ""),
                         client.user(),
                         client.port(),
                         client.station());
@@ -229,12 +247,12 @@ final class Tables {
                 HexFormat.of().formatHex(Proof.md5(unique.getBytes(StandardCharsets.UTF_8))),
                 event.text(Session.NUMBER),
                 event.device(),
-                event.began(),
-                event.began(),
+                began,
+                began,
                 null);
     }
 
-    void store(Collection<Session> sessions) throws SQLException {
+    void store(Collection<Session> sessions, DayMarks marks) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement(STORE)) {
             for (Session session : sessions) {
                 bind(session, insert);
@@ -242,6 +260,7 @@ final class Tables {
             }
             insert.executeBatch();
         }
+        marks.store(connection);
         storeClasses(sessions.stream().filter(session -> session.classValue != null).toList());
     }
 
@@ -293,6 +312,7 @@ final class Tables {
         insert.setString(at++, session.cause);
         insert.setString(at++, session.connectedAs);
         insert.setString(at++, session.endedAs);
+        insert.setString(at++, session.client);
         for (String column : TEXTS) {
             String text = session.texts.get(column);
             boolean none = text == null || isAddress(column) && AddressRange.read(text).isEmpty();
@@ -307,10 +327,11 @@ final class Tables {
                         "UPDATE radacct SET acctstoptime = greatest(?, acctupdatetime),"
                                 + " acctterminatecause = 'NAS-Reboot'"
                                 + " WHERE nasipaddress = ?::inet AND acctstoptime IS NULL"
-                                + " AND acctstarttime < ?")) {
+                                + " AND acctstarttime < ? AND coalesce(clientaddress = ?::inet, true)")) {
             update.setTimestamp(1, Timestamp.from(event.at()));
             update.setString(2, event.device());
             update.setTimestamp(3, Timestamp.from(event.at()));
+            update.setString(4, event.client());
             update.executeUpdate();
         }
     }

@@ -23,6 +23,9 @@ public final class RadiusKeys {
     public static final Setting DEFAULT_PROFILE = ALL.text("radius.default-profile");
     public static final Setting SELF_SERVICE = ALL.choice("radius.self-service", "no", "yes");
     public static final Setting SELF_SERVICE_GROUPS = ALL.text("radius.self-service-groups");
+    public static final Setting SESSION_ENFORCEMENT =
+            ALL.choice("radius.session-enforcement", "auto", "all", "quotas");
+    public static final Setting QUOTA_MESSAGE = ALL.text("radius.quota-message");
     public static final Setting POOL_LEASE =
             ALL.number("radius.pool-lease-seconds", 86_400, 31_536_000);
     public static final Setting DICTIONARIES =

@@ -249,4 +249,9 @@ public final class PolicyFollower {
     public Optional<ServiceFault> fault() {
         return status.fault();
     }
+
+    /** Returns the version of the tables in the last published snapshot. Any thread. */
+    public long version() {
+        return current.position().version();
+    }
 }

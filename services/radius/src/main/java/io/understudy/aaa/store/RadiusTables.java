@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 /** The tables of RADIUS: FreeRADIUS's own, and those that only this server knows. */
 public final class RadiusTables {
 
-    private static final Schema SCHEMA = new Schema(RadiusTables.class, "understudy_schema", 3);
+    private static final Schema SCHEMA =
+            new Schema(RadiusTables.class, "understudy_schema", 3)
+                    .extendedBy("quota")
+                    .extendedBy("session");
 
     private RadiusTables() {}
 

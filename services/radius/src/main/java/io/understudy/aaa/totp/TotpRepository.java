@@ -9,13 +9,17 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Verifies a code and stores its use in one transaction, which the caller commits. */
 public final class TotpRepository {
     /** Separate, because the older node of a rolling upgrade refuses a newer main schema. */
     public static final Schema SCHEMA =
-            new Schema(TotpRepository.class, "understudy_totp_schema", 1);
+            new Schema(TotpRepository.class, "understudy_totp_schema", 1)
+                    .extendedBy("totp_attempt");
 
     /** How long a device may retransmit a request (RFC 5080, section 2.2.1). */
     private static final String RETRANSMISSIONS = "interval '30 seconds'";
@@ -24,7 +28,8 @@ public final class TotpRepository {
     private static final String LOCK =
             """
             UPDATE understudy_totp SET failures = failures WHERE username = ?
-            RETURNING id, secret, last_step, used_recovery_codes, failures, failed_at
+            RETURNING id, secret, last_step, used_recovery_codes, failures, failed_at,
+                last_wrong, mismatches, mismatched_at
             """;
 
     private final Optional<SealedSecrets> cipher;
@@ -42,12 +47,15 @@ public final class TotpRepository {
         }
     }
 
-    private record Row(long id, String secret, OtpState state) {
+    private record Row(
+            long id, String secret, OtpState state, String lastWrong, OtpState mismatches) {
         static Row of(ResultSet row) throws SQLException {
             return new Row(
                     row.getLong(1),
                     row.getString(2),
-                    new OtpState(row.getLong(3), row.getInt(4), row.getInt(5), row.getLong(6)));
+                    new OtpState(row.getLong(3), row.getInt(4), row.getInt(5), row.getLong(6)),
+                    row.getString(7),
+                    new OtpState(0, 0, row.getInt(8), row.getLong(9)));
         }
     }
 
@@ -59,9 +67,7 @@ public final class TotpRepository {
     public Optional<OtpToken.Result> verify(Connection connection, Attempt attempt)
             throws SQLException {
         Optional<Row> row = BoundSql.first(connection, LOCK, Row::of, attempt.user());
-        Optional<OtpToken> token =
-                row.flatMap(found -> SealedSecrets.plain(cipher, found.secret()))
-                        .flatMap(OtpToken::decode);
+        Optional<OtpToken> token = row.flatMap(this::token);
         if (token.isEmpty()) {
             return Optional.empty();
         }
@@ -70,12 +76,75 @@ public final class TotpRepository {
         if (earlier.isPresent()) {
             return earlier;
         }
+        String fingerprint = token.get().fingerprint(attempt.code());
+        if (fingerprint.equals(row.get().lastWrong())) {
+            // It is not counted again, so it must not get another chance either.
+            return Optional.of(OtpToken.Result.WRONG);
+        }
         OtpToken.Verification verification =
                 token.get().verify(attempt.code(), row.get().state(), attempt.time());
         if (!verification.state().equals(row.get().state())) {
             save(connection, row.get().id(), attempt.digest(), verification);
+            boolean wrong = verification.result() == OtpToken.Result.WRONG;
+            BoundSql.change(
+                    connection,
+                    "UPDATE understudy_totp SET last_wrong = ?, mismatches = ? WHERE id = ?",
+                    wrong ? fingerprint : "",
+                    wrong ? row.get().mismatches().failures() : 0,
+                    row.get().id());
         }
         return Optional.of(verification.result());
+    }
+
+    private Optional<OtpToken> token(Row row) {
+        return SealedSecrets.plain(cipher, row.secret()).flatMap(OtpToken::decode);
+    }
+
+    /**
+     * The outcome of a response that was computed from password and code together.
+     *
+     * @param code empty if none matched
+     */
+    public record Match(OtpToken.Result result, Optional<String> code) {}
+
+    /**
+     * Finds the code in a CHAP or MS-CHAP response, and verifies it. A response that matches no
+     * code may be a guess or a wrong password. Those are throttled separately, so they never lock
+     * out PAP.
+     *
+     * @param attempt its code is ignored
+     */
+    public Optional<Match> verifyResponse(
+            Connection connection, Attempt attempt, Predicate<String> matches) throws SQLException {
+        Optional<Row> row = BoundSql.first(connection, LOCK, Row::of, attempt.user());
+        Optional<OtpToken> token = row.flatMap(this::token);
+        if (token.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean throttled = !row.get().mismatches().delay(attempt.time()).isZero();
+        List<String> candidates =
+                new ArrayList<>(
+                        throttled
+                                ? List.of()
+                                : token.get().recentCodes(row.get().state(), attempt.time()));
+        candidates.addAll(token.get().recoveryCodes());
+        Optional<String> code = candidates.stream().filter(matches).findFirst();
+        if (code.isPresent()) {
+            return verify(
+                            connection,
+                            new Attempt(
+                                    attempt.user(), code.get(), attempt.digest(), attempt.time()))
+                    .map(result -> new Match(result, code));
+        }
+        if (!throttled) {
+            BoundSql.change(
+                    connection,
+                    "UPDATE understudy_totp SET mismatches = mismatches + 1, mismatched_at = ? WHERE id = ?",
+                    attempt.time().getEpochSecond(),
+                    row.get().id());
+        }
+        return Optional.of(
+                new Match(throttled ? OtpToken.Result.THROTTLED : OtpToken.Result.WRONG, code));
     }
 
     private static Optional<OtpToken.Result> earlierResult(

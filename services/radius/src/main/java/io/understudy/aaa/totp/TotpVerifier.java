@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Verifies the codes of logins without blocking. A result is published after its commit. */
@@ -38,6 +39,15 @@ public final class TotpVerifier implements Closeable {
     public <T> CompletableFuture<Optional<T>> verify(
             TotpRepository.Attempt attempt, Function<Optional<OtpToken.Result>, T> verdict) {
         return queue.submit(connection -> verdict.apply(tokens.verify(connection, attempt)));
+    }
+
+    /** As {@link #verify}, with {@link TotpRepository#verifyResponse}. */
+    public <T> CompletableFuture<Optional<T>> verifyResponse(
+            TotpRepository.Attempt attempt,
+            Predicate<String> matches,
+            Function<Optional<TotpRepository.Match>, T> verdict) {
+        return queue.submit(
+                connection -> verdict.apply(tokens.verifyResponse(connection, attempt, matches)));
     }
 
     /** Returns why its work in the database fails, if it does. */

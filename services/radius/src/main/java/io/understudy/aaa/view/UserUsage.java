@@ -8,6 +8,8 @@ import java.util.List;
  * @param access what the quotas allow: {@code FULL}, {@code THROTTLED} or {@code NONE}
  * @param monthInput bytes from the user
  * @param monthOutput bytes to the user
+ * @param account the name under which all spellings of the user count
+ * @param renewed when all usage last started at zero; null if never
  */
 public record UserUsage(
         String user,
@@ -15,4 +17,6 @@ public record UserUsage(
         List<QuotaUsage> quotas,
         long monthSeconds,
         long monthInput,
-        long monthOutput) {}
+        long monthOutput,
+        String account,
+        String renewed) {}

@@ -2,7 +2,6 @@ package io.understudy.aaa.quota;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.understudy.aaa.change.ChangeOutcome;
 import io.understudy.aaa.login.LoginReasons;
 import io.understudy.aaa.login.LoginVerdict;
 import io.understudy.aaa.packet.Dictionary;
@@ -90,35 +89,5 @@ class QuotaVerdictsTest {
         assertEquals(
                 expected,
                 shown(QuotaVerdicts.unchecked(accepted(attribute, value, throttle, null))));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "FULL, false, , , false, ",
-        "NONE, false, , , false, DISCONNECT",
-        "NONE, false, DISCONNECT, , true, ",
-        "NONE, false, DISCONNECT, SILENT, false, DISCONNECT",
-        "NONE, false, THROTTLE, DONE, true, DISCONNECT",
-        "THROTTLED, true, , , false, CONFIRM_THROTTLE",
-        "THROTTLED, false, CONFIRM_THROTTLE, REFUSED, false, ",
-        "THROTTLED, false, THROTTLE, DONE, false, ",
-        "THROTTLED, false, THROTTLE, SILENT, false, THROTTLE",
-        "FULL, false, CONFIRM_THROTTLE, REFUSED, false, RESTORE",
-        "FULL, false, DISCONNECT, SILENT, false, "
-    })
-    void aSessionGetsAnOrderUntilItsDeviceHasObeyed(
-            QuotaAction.Access access,
-            boolean starts,
-            QuotaAction last,
-            ChangeOutcome outcome,
-            boolean recent,
-            QuotaAction expected) {
-        Optional<QuotaAction.Previous> previous =
-                Optional.ofNullable(last)
-                        .map(
-                                action ->
-                                        new QuotaAction.Previous(
-                                                action, Optional.ofNullable(outcome), recent));
-        assertEquals(Optional.ofNullable(expected), QuotaAction.decide(access, starts, previous));
     }
 }

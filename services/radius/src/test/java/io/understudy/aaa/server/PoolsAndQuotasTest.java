@@ -57,8 +57,8 @@ class PoolsAndQuotasTest {
     @BeforeAll
     static void start() throws Exception {
         postgres = new Postgres();
-        alpha = new TermsEnforcer(postgres::place, LEASE, DEADLINE);
-        beta = new TermsEnforcer(postgres::place, LEASE, DEADLINE);
+        alpha = new TermsEnforcer(postgres::place, LEASE, DEADLINE, Optional.empty());
+        beta = new TermsEnforcer(postgres::place, LEASE, DEADLINE, Optional.empty());
         alpha.maintain();
     }
 
@@ -263,7 +263,8 @@ class PoolsAndQuotasTest {
     @Test
     void withoutTheDatabaseNoAddressIsGivenAndQuotasAllowAShortSession() throws Exception {
         AtomicReference<PartDatabase> place = new AtomicReference<>(postgres.place());
-        try (TermsEnforcer server = new TermsEnforcer(place::get, LEASE, DEADLINE)) {
+        try (TermsEnforcer server =
+                new TermsEnforcer(place::get, LEASE, DEADLINE, Optional.empty())) {
             assertEquals(FIRST, address(server, "ann"));
             addAddresses("vpn", 2);
             place.set(

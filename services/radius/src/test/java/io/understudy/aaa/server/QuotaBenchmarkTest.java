@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.query.OnDemandIndex;
-import io.understudy.aaa.quota.QuotaTables;
 import io.understudy.aaa.quota.UsageRepository;
 import io.understudy.aaa.session.Postgres;
 import io.understudy.aaa.store.RadiusTables;
@@ -98,7 +97,7 @@ class QuotaBenchmarkTest {
         postgres.query(SESSIONS.formatted(rows, rows / SESSIONS_PER_USER));
         OnDemandIndex index = UsageRepository.index();
         index.request();
-        index.build(QuotaTables.writable(postgres::place));
+        index.build(RadiusTables.writable(postgres::place));
         System.out.printf(
                 "%d rows: loaded and indexed in %d s%n",
                 rows, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
@@ -109,7 +108,7 @@ class QuotaBenchmarkTest {
         int queries = 20;
         String read =
                 "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'radacct'";
-        try (Connection connection = QuotaTables.writable(postgres::place).connect()) {
+        try (Connection connection = RadiusTables.writable(postgres::place).connect()) {
             for (int i = 1; i <= queries; i++) {
                 UsageRepository.ofUser(connection, "user" + i, name -> true, Instant.EPOCH);
             }

@@ -2,6 +2,7 @@ package io.understudy.aaa.server;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.understudy.aaa.login.LoginReasons;
 import io.understudy.aaa.packet.Dictionary;
@@ -11,6 +12,7 @@ import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.session.Postgres;
 import io.understudy.os.threads.Threads;
+import io.understudy.part.health.ServiceFault;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
@@ -31,7 +34,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +74,7 @@ class QuotaEnforcementTest {
                 .ignoreExceptions()
                 .until(
                         () ->
-                                postgres.query("SELECT count(*) FROM nas, understudy_quota_mark")
+                                postgres.query("SELECT count(*) FROM nas, understudy_session_state")
                                         != null);
         postgres.query(
                 """
@@ -101,11 +106,12 @@ class QuotaEnforcementTest {
     @Test
     void aVolumeUsedUpThroughBothServersDisconnectsAndThenRejects() throws Exception {
         assertEquals(
-                "accept Mikrotik-Total-Limit = 1705032704, Mikrotik-Total-Limit-Gigawords = 1",
+                "accept Mikrotik-Total-Limit = 1705032704, Mikrotik-Total-Limit-Gigawords = 1, "
+                        + UPDATES,
                 login(alpha, "card"));
         account(alpha, "Start", "card", "c1", 0, 0);
         account(alpha, "Interim-Update", "card", "c1", 5, 5_000_000_000L);
-        awaitAnswer(beta, "card", "accept Mikrotik-Total-Limit = 1000000000");
+        awaitAnswer(beta, "card", "accept Mikrotik-Total-Limit = 1000000000, " + UPDATES);
         assertEquals("0", ordersOf("card"));
 
         account(beta, "Interim-Update", "card", "c1", 9, 6_000_000_000L);
@@ -165,14 +171,150 @@ class QuotaEnforcementTest {
     @Test
     void aSessionThatSpansMidnightCountsOnlyItsNewVolume() throws Exception {
         account(alpha, "Interim-Update", "night", "n1", 200_000, 900);
+        awaitChecked("n1");
+        postgres.query(
+                "UPDATE radacct SET acctupdatetime = acctupdatetime - interval '1 day' WHERE username = 'night'");
+        account(beta, "Interim-Update", "night", "n1", 200_001, 1200);
+        awaitAnswer(alpha, "night", "accept Mikrotik-Total-Limit = 700, " + UPDATES);
+        assertEquals("0", ordersOf("night"));
+    }
+
+    private static void awaitChecked(String session) {
         await().atMost(LIMIT)
                 .until(
-                        () -> postgres.query("SELECT output FROM understudy_quota_mark"),
-                        "900"::equals);
-        postgres.query("UPDATE understudy_quota_mark SET day = day - interval '1 day'");
-        account(beta, "Interim-Update", "night", "n1", 200_001, 1200);
-        awaitAnswer(alpha, "night", "accept Mikrotik-Total-Limit = 700");
-        assertEquals("0", ordersOf("night"));
+                        () ->
+                                postgres.query(
+                                                "SELECT 1 FROM understudy_session_state JOIN radacct ON radacctid = session WHERE packet IS NOT NULL AND acctsessionid = '"
+                                                        + session
+                                                        + "'")
+                                        != null);
+    }
+
+    private static void startSession(String user) throws Exception {
+        postgres.query(
+                """
+                INSERT INTO radcheck (username, attribute, op, value) VALUES ('U', 'Auth-Type', ':=', 'Accept');
+                INSERT INTO radusergroup (username, groupname) VALUES ('U', 'U');
+                INSERT INTO radgroupreply (groupname, attribute, op, value) VALUES ('U', 'Mikrotik-Rate-Limit', '=', '9M')
+                """
+                        .replace("'U'", "'" + user + "'"));
+        account(alpha, "Interim-Update", user, user, 1, 500);
+        awaitChecked(user);
+    }
+
+    @Test
+    void changedRulesReachOpenSessionsWithoutAnUpdate() throws Exception {
+        for (String user : List.of("blocked", "expired", "removed", "faster", "capped", "typo")) {
+            startSession(user);
+        }
+        account(alpha, "Start", "anonymous", "outer", 0, 0);
+        postgres.query(
+                """
+                INSERT INTO radcheck (username, attribute, op, value) VALUES ('blocked', 'Auth-Type', ':=', 'Reject'),
+                    ('expired', 'Expiration', ':=', 'Jan 1 2020'), ('capped', 'Max-All-Octets', ':=', '400'),
+                    ('typo', 'Expiration', ':=', 'soon');
+                DELETE FROM radcheck WHERE username = 'removed';
+                DELETE FROM radusergroup WHERE username = 'removed';
+                UPDATE radgroupreply SET value = '50M' WHERE groupname IN ('faster', 'capped')
+                """);
+        assertEquals(
+                Set.of(
+                        "disconnect blocked",
+                        "disconnect expired",
+                        "disconnect removed",
+                        "disconnect capped",
+                        "change faster Mikrotik-Rate-Limit = 50M"),
+                Set.of(nextOrder(), nextOrder(), nextOrder(), nextOrder(), nextOrder()));
+        assertEquals("00", ordersOf("typo") + ordersOf("anonymous"));
+        awaitAnswer(alpha, "capped", "reject Reply-Message = Your data is used up");
+    }
+
+    @Test
+    void aDeviceThatConfirmsButKeepsTheSessionIsReported() throws Exception {
+        startSession("stays");
+        postgres.query("UPDATE radcheck SET value = 'Reject' WHERE username = 'stays'");
+        assertEquals("disconnect stays", nextOrder());
+        for (int update = 2; update <= 3; update++) {
+            await().atMost(LIMIT)
+                    .until(
+                            () ->
+                                    postgres.query(
+                                                    "SELECT 1 FROM understudy_session_order WHERE outcome IS NULL")
+                                            == null);
+            postgres.query("UPDATE understudy_session_order SET made = made - interval '1 min'");
+            account(beta, "Interim-Update", "stays", "stays", update, 500);
+            assertEquals("disconnect stays", nextOrder());
+        }
+        awaitSessionFaults("hotspot NOT_ENFORCED");
+        account(beta, "Stop", "stays", "stays", 4, 500);
+        awaitSessionFaults("");
+    }
+
+    /** Any change of the rules brings the next sweep forward. */
+    private static void awaitSessionFaults(String expected) {
+        await().atMost(LIMIT)
+                .until(
+                        () -> {
+                            postgres.query("DELETE FROM radcheck WHERE false");
+                            return Stream.of(alpha, beta)
+                                    .allMatch(
+                                            server ->
+                                                    server.faults().stream()
+                                                            .filter(
+                                                                    fault ->
+                                                                            fault.kind()
+                                                                                    == ServiceFault
+                                                                                            .Kind
+                                                                                            .SESSIONS)
+                                                            .map(
+                                                                    fault ->
+                                                                            fault.object()
+                                                                                    + " "
+                                                                                    + fault.cause())
+                                                            .collect(Collectors.joining())
+                                                            .equals(expected));
+                        });
+    }
+
+    @Test
+    void anUpgradedSiteIsAskedFirstButRevokesVouchers() throws Exception {
+        postgres.query("UPDATE understudy_session_site SET upgraded = true");
+        alpha.restart();
+        beta.restart();
+        startSession("veteran");
+        startSession("v1-0001");
+        postgres.query(
+                "UPDATE radcheck SET value = 'Reject' WHERE username IN ('veteran', 'v1-0001')");
+        assertEquals("disconnect v1-0001", nextOrder());
+        awaitSessionFaults("radius.session-enforcement NOT_CHOSEN");
+        assertEquals("0", ordersOf("veteran"));
+        postgres.query("UPDATE understudy_session_site SET upgraded = false");
+        awaitSessionFaults("");
+        assertEquals("disconnect veteran", nextOrder());
+    }
+
+    @AfterEach
+    void endSessions() throws SQLException {
+        postgres.query("UPDATE radacct SET acctstoptime = now() WHERE acctstoptime IS NULL");
+    }
+
+    @Test
+    void aVoucherCodeInTheNameFieldReachesNoLog() throws Exception {
+        postgres.query(
+                "INSERT INTO radcheck (username, attribute, op, value) VALUES ('v2-0001', 'Cleartext-Password', ':=', 'k7qm2xfap5rd')");
+        awaitAnswer(alpha, "V2-0001-K7QM2XFAP5RD", "accept ");
+        assertEquals("reject ", login(alpha, "v2-0001-k7qm2xfap5re"));
+        assertEquals("reject ", login(alpha, "K7qm2xfap5rd"));
+        account(alpha, "Start", "V2-0001-K7QM2XFAP5RD", "portal", 0, 0);
+        awaitChecked("portal");
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                postgres.query("SELECT 1 FROM radpostauth WHERE username = 'K…'")
+                                        != null);
+        assertNull(
+                postgres.query(
+                        "SELECT r::text FROM radpostauth r WHERE r::text ~* '7qm2' UNION SELECT r::text FROM radacct r WHERE r::text ~* '7qm2'"));
     }
 
     private static String ordersOf(String user) throws SQLException {
@@ -219,6 +361,7 @@ class QuotaEnforcementTest {
                 REQUESTS.accounting(
                         Dictionary.parse("Acct-Status-Type", kind),
                         Dictionary.parse("Acct-Session-Id", session),
+                        Dictionary.parse("NAS-IP-Address", "192.168.88.1"),
                         Dictionary.parse("User-Name", user),
                         Dictionary.parse("Acct-Session-Time", Long.toString(seconds)),
                         Dictionary.parse("Acct-Output-Octets", Long.toString(bytes & 0xffff_ffffL)),

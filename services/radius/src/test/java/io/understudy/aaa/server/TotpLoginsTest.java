@@ -4,8 +4,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.aaa.login.ClientCredentials;
 import io.understudy.aaa.login.LoginReasons;
 import io.understudy.aaa.packet.Attribute;
+import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.session.Postgres;
@@ -26,6 +28,7 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -219,9 +222,11 @@ class TotpLoginsTest {
         String wrong = totp.code(Instant.EPOCH);
         assertRejected("WRONG_PASSWORD", alpha, login("other" + wrong));
         for (int i = 0; i < 5; i++) {
-            byte[] request = login(PASSWORD + wrong);
+            String outdated = PASSWORD + totp.code(Instant.EPOCH.plusSeconds(30L * i));
+            byte[] request = login(outdated);
             alpha.ask(request);
             beta.ask(request);
+            alpha.ask(login(outdated));
         }
         awaitLogged("CODE_WRONG");
         assertEquals(
@@ -248,6 +253,67 @@ class TotpLoginsTest {
                                 alpha.ask(login("any")).orElseThrow().code()
                                         == Packet.ACCESS_CHALLENGE);
         assertAccepted(alpha, login("any" + code()));
+    }
+
+    private byte[] msChap(String password) {
+        List<Attribute> attributes =
+                new ArrayList<>(
+                        ClientCredentials.msChap2(
+                                user,
+                                password,
+                                REQUESTS.authenticator(),
+                                REQUESTS.authenticator()));
+        attributes.add(RadiusRequests.text(Attribute.USER_NAME, user));
+        return REQUESTS.login(true, REQUESTS.authenticator(), attributes.toArray(Attribute[]::new));
+    }
+
+    @Test
+    void aVpnClientThatRepeatsAnOldCodeDoesNotLockItsUser() throws Exception {
+        String old = PASSWORD + totp.code(Instant.now().minusSeconds(120));
+        for (int i = 0; i < 7; i++) {
+            assertRejected("CODE_WRONG", alpha, msChap(old));
+        }
+        assertAccepted(beta, msChap(PASSWORD + code()));
+    }
+
+    @Test
+    void guessesByMsChapAreThrottledWithoutLockingPap() throws Exception {
+        for (int i = 0; i < 5; i++) {
+            assertRejected("CODE_MISMATCH", alpha, msChap("guess" + i));
+        }
+        assertRejected("CODE_THROTTLED", beta, msChap(PASSWORD + code()));
+        assertAccepted(beta, login(PASSWORD + code()));
+    }
+
+    @Test
+    void groupsAndDeviceGroupsDecideWhereACodeIsNeeded() throws Exception {
+        Attribute wifi = Dictionary.parse("NAS-Identifier", "wifi");
+        await().atMost(Duration.ofSeconds(60))
+                .until(
+                        () ->
+                                postgres.query(
+                                                "SELECT to_regclass('understudy_huntgroup_totp_schema')")
+                                        != null);
+        postgres.query(
+                """
+                INSERT INTO understudy_huntgroup (name, position, devices, totp)
+                VALUES ('wifi', 1, '{NAS-Identifier == wifi}', 'exempt'), ('vpn', 2, '{NAS-Identifier == vpn}', 'required');
+                INSERT INTO radcheck (username, attribute, op, value)
+                VALUES ('guest', 'Cleartext-Password', ':=', 'own'), ('admin', 'Cleartext-Password', ':=', 'own');
+                INSERT INTO radusergroup (username, groupname, priority) VALUES ('admin', 'first', 1), ('admin', 'admins', 2);
+                INSERT INTO radgroupreply (groupname, attribute, op, value) VALUES ('first', 'Filter-Id', '=', 'a');
+                INSERT INTO radgroupcheck (groupname, attribute, op, value) VALUES ('admins', 'TOTP-Required', ':=', 'Yes')
+                """);
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertAccepted(alpha, login(PASSWORD, wifi)));
+        awaitChallenge(alpha);
+        user = "guest";
+        assertAccepted(alpha, login("own"));
+        assertRejected(
+                "CODE_DEMANDED", alpha, login("own", Dictionary.parse("NAS-Identifier", "vpn")));
+        user = "admin";
+        assertAccepted(alpha, login("own", wifi));
+        assertRejected("CODE_DEMANDED", alpha, login("own"));
     }
 
     @Test
@@ -363,15 +429,19 @@ class TotpLoginsTest {
     @ParameterizedTest
     @ValueSource(strings = {"CHAP-Password", "MS-CHAP-Password"})
     @Tag("full")
-    void aMethodWithoutACodeIsRejectedDespiteTheRightPassword(String attribute) throws Exception {
+    void aResponseIsAcceptedOnlyWithTheCodeAndOnlyOnce(String attribute) throws Exception {
         assertTrue(
                 radclient(alpha, attribute + " = " + PASSWORD).contains("Received Access-Reject"));
-        awaitLogged("CODE_METHOD");
+        awaitLogged("CODE_MISSING");
+        String both = attribute + " = " + PASSWORD + oathtool();
+        assertTrue(radclient(alpha, both).contains("Received Access-Accept"));
+        assertTrue(radclient(beta, both).contains("Received Access-Reject"));
+        awaitLogged("CODE_USED");
     }
 
     @Test
     @Tag("full")
-    void ofTheEapMethodsOnlyThoseWithAPlainPasswordAdmitAndOnlyWithACode() throws Exception {
+    void eapMethodsAdmitOnlyWithACode() throws Exception {
         new TestAuthority(directory, "authority").sign("server", "radius.example");
         LogTail child = new LogTail(directory.resolve("eap/data/tunnels.log"));
         Supplicant client = new Supplicant(directory);
@@ -391,7 +461,7 @@ class TotpLoginsTest {
                                         Supplicant.password(method, user, PASSWORD))
                                 .rejected(),
                         method);
-                if (method.matches(".*(PAP|GTC)")) {
+                if (method.matches(".*(PAP|GTC|MSCHAPV2)")) {
                     String network = Supplicant.password(method, user, PASSWORD + codes.next());
                     assertTrue(client.logIn(server.loginPort(), network).accepted(), method);
                     assertTrue(client.logIn(server.loginPort(), network).rejected(), method);

@@ -1,12 +1,15 @@
 package io.understudy.aaa.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.aaa.journal.AccountingRecord;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.Realms;
+import io.understudy.aaa.quota.Usage;
+import io.understudy.aaa.quota.UsageRepository;
 import io.understudy.aaa.store.RadiusTables;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +19,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +33,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which rows accounting records lead to, and which reservations they free. */
 @Tag("servers")
@@ -90,7 +96,7 @@ class SessionMatchingTest {
                     events.add(event(line));
                 }
             }
-            Delivery.bringEvents(events, new Tables(connection), REALMS);
+            Delivery.bringEvents(events, new Tables(connection, ZoneOffset.UTC), REALMS);
             assertEquals(lines.get(lines.size() - 1), "=> " + sql(ROWS), lines.get(0));
             undo();
         }
@@ -151,6 +157,79 @@ class SessionMatchingTest {
         assertEquals("slot=0;port=21", sql("SELECT nasportid FROM radacct"));
     }
 
+    enum Style {
+        INTERIM,
+        WITHOUT_GIGAWORDS,
+        STOP_ONLY,
+        STOP_START,
+        STOP_START_FIXED_TIME
+    }
+
+    /** The device repeats records, and loses those that a later one makes up for. */
+    @ParameterizedTest
+    @EnumSource(Style.class)
+    void theCountEqualsWhatTheDevicePassed(Style style) throws Exception {
+        boolean cycles = style.name().startsWith("STOP_START");
+        for (int seed = 0; seed < 12; seed++) {
+            Random random = new Random(seed);
+            int at = 3 + random.nextInt(57);
+            int reports = 1 + random.nextInt(9);
+            long passed = 0;
+            deliver("0 Start mac=1");
+            for (int i = 1; i <= reports; i++, at += 59 + random.nextInt(3)) {
+                long bytes =
+                        seed == 0
+                                ? 100_000_000
+                                : random.nextInt(4) == 0 ? 0 : random.nextInt(2_000_000_000);
+                passed += bytes;
+                long counter = cycles ? bytes : passed;
+                boolean stops = cycles || i == reports;
+                String record =
+                        (stops ? " Stop Acct-Terminate-Cause=NAS-Request" : " Interim-Update")
+                                + " mac=1 time="
+                                + (style == Style.STOP_START_FIXED_TIME ? 60 : at)
+                                + " Acct-Output-Octets="
+                                + (counter & 0xffff_ffffL)
+                                + (style == Style.WITHOUT_GIGAWORDS
+                                        ? ""
+                                        : " Acct-Output-Gigawords=" + (counter >>> 32));
+                if (!stops
+                        && (style == Style.STOP_ONLY
+                                || (style == Style.INTERIM && random.nextBoolean()))) {
+                    continue;
+                }
+                deliver(at + record);
+                if (cycles && i < reports && (seed == 0 || random.nextInt(5) > 0)) {
+                    deliver(at + " Start mac=1");
+                }
+                if (random.nextInt(3) == 0) {
+                    deliver((at + 1 + random.nextInt(15)) + record);
+                }
+            }
+            Usage usage = UsageRepository.ofUser(connection, "ann", name -> true, Instant.EPOCH);
+            String rows = "seed " + seed + ": " + sql(ROWS);
+            assertEquals(passed, usage.output(), rows);
+            assertTrue(usage.seconds() <= at, rows);
+            assertEquals("0", sql("SELECT count(*) FROM radacct WHERE acctstoptime IS NULL"), rows);
+            undo();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLongSessionCountsOnlyTheNewPeriodInAnyOrder(boolean inOrder) throws Exception {
+        List<String> updates =
+                List.of(
+                        "43000 Interim-Update time=943000 Acct-Output-Octets=90",
+                        "43600 Interim-Update time=943600 Acct-Output-Octets=91");
+        deliver(updates.get(inOrder ? 0 : 1));
+        deliver(updates.get(inOrder ? 1 : 0));
+        assertEquals(
+                1,
+                UsageRepository.ofUser(connection, "ann", name -> true, NOON.plusSeconds(43_200))
+                        .output());
+    }
+
     private static void inherit(String[] words) throws SQLException {
         sql(
                 ("INSERT INTO radacct (acctsessionid, acctuniqueid, nasipaddress, username,"
@@ -159,13 +238,14 @@ class SessionMatchingTest {
                         .formatted(words[1], words[2], words[3]));
     }
 
-    private static void deliver(String line) throws SQLException {
-        Delivery.bringEvents(List.of(event(line)), new Tables(connection), REALMS);
+    private static void deliver(String line) throws SQLException, IOException {
+        Delivery.bringEvents(List.of(event(line)), new Tables(connection, ZoneOffset.UTC), REALMS);
     }
 
-    private static SessionEvent event(String line) {
+    private static SessionEvent event(String line) throws IOException {
         List<String> words = List.of(line.split(" "));
         Instant at = NOON.plusSeconds(Long.parseLong(words.get(0)));
+        byte[] source = {127, 0, 0, 1};
         Map<String, String> values =
                 new HashMap<>(
                         Map.of(
@@ -178,6 +258,7 @@ class SessionMatchingTest {
         for (String word : words.subList(2, words.size())) {
             String[] pair = word.split("=", 2);
             switch (pair[0]) {
+                case "from" -> source[3] = Byte.parseByte(pair[1]);
                 case "user" -> values.put("User-Name", pair[1]);
                 case "port" -> values.put("NAS-Port", pair[1]);
                 case "mac" -> values.put("Calling-Station-Id", "02-00-00-00-00-0" + pair[1]);
@@ -191,7 +272,7 @@ class SessionMatchingTest {
                         .map(name -> Dictionary.parse(name, values.get(name)))
                         .toArray(Attribute[]::new);
         byte[] packet = new RadiusRequests(new Random(1), "secret").accounting(attributes);
-        return SessionEvent.of(new AccountingRecord(at, InetAddress.getLoopbackAddress(), packet))
+        return SessionEvent.of(new AccountingRecord(at, InetAddress.getByAddress(source), packet))
                 .orElseThrow();
     }
 

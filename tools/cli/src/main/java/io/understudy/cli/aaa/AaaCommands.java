@@ -44,7 +44,9 @@ public final class AaaCommands extends DaemonGroup {
         aaa.addSubcommand(
                 "groups", CommandGroup.of(new RadiusGroupCommands(console), "list", "show", "set"));
         aaa.addSubcommand(
-                "quotas", CommandGroup.of(new QuotaCommands(console), "list", "show", "set"));
+                "quotas",
+                CommandGroup.of(
+                        new QuotaCommands(console), "list", "show", "set", "renew", "topUp"));
         aaa.addSubcommand(
                 "pools",
                 CommandGroup.of(new PoolCommands(console), "list", "leases", "add", "remove"));

@@ -21,7 +21,7 @@ final class DeviceGroupCommands extends CommandGroup {
     private static final String GROUPS = AaaCommands.API + "device-groups";
     private static final String NAME = "aaa.option.device-group";
     private static final List<String> FIELDS =
-            List.of("position", "name", "devices", "users", "groups", "conditions");
+            List.of("position", "name", "devices", "users", "groups", "conditions", "totp");
 
     private final Console console;
 
@@ -48,7 +48,11 @@ final class DeviceGroupCommands extends CommandGroup {
         @Option(names = "--position", paramLabel = "N", descriptionKey = "aaa.option.position")
         private Integer position;
 
+        @Option(names = "--totp", paramLabel = "MODE", descriptionKey = "aaa.option.totp-mode")
+        private String totp;
+
         ObjectNode applyTo(ObjectNode request) {
+            PolicyFields.set(request, "totp", totp);
             set(request, "devices", devices);
             set(request, "users", users);
             set(request, "groups", groups);

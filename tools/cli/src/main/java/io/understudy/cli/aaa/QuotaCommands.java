@@ -85,6 +85,49 @@ final class QuotaCommands extends CommandGroup {
         return ExitCode.DONE;
     }
 
+    @Command
+    int renew(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "USER", descriptionKey = "aaa.option.user") String name) {
+        return credit(node, "renewals", name, NodeClient.JSON.createObjectNode());
+    }
+
+    @Command(name = "top-up")
+    int topUp(
+            @Mixin NodeOptions node,
+            @Parameters(index = "0", paramLabel = "USER", descriptionKey = "aaa.option.user")
+                    String name,
+            @Parameters(index = "1", paramLabel = "AMOUNT", descriptionKey = "aaa.option.top-up")
+                    String amount,
+            @Option(
+                            names = "--quota",
+                            paramLabel = "ATTRIBUTE",
+                            descriptionKey = "aaa.option.top-up-quota")
+                    String attribute) {
+        return credit(
+                node,
+                "top-ups",
+                name,
+                NodeClient.JSON
+                        .createObjectNode()
+                        .put("amount", amount)
+                        .put("attribute", attribute));
+    }
+
+    private int credit(NodeOptions node, String kind, String name, ObjectNode request) {
+        JsonNode usage =
+                node.client(console)
+                        .post(
+                                AaaCommands.API
+                                        + "usage/"
+                                        + kind
+                                        + "?name="
+                                        + RestPath.encoded(name),
+                                request);
+        node.tell(console, usage, () -> print(usage));
+        return ExitCode.DONE;
+    }
+
     private void print(JsonNode usage) {
         ArrayNode rows = NodeClient.JSON.createArrayNode();
         for (JsonNode quota : usage.path("quotas")) {
@@ -106,6 +149,9 @@ final class QuotaCommands extends CommandGroup {
         }
         if (!usage.path("access").asText().equals("FULL")) {
             console.say("aaa.quotas." + usage.path("access").asText());
+        }
+        if (usage.hasNonNull("renewed")) {
+            console.say("aaa.quotas.renewed", UsageText.moment(usage.path("renewed")));
         }
         console.say(
                 "aaa.quotas.month",

@@ -45,7 +45,13 @@ final class RadiusClientCommands extends CommandGroup {
         @Option(names = "--note", paramLabel = "TEXT", descriptionKey = "aaa.option.note")
         private String note;
 
+        @Option(names = "--coa-port", paramLabel = "PORT", descriptionKey = "aaa.option.coa-port")
+        private Integer coaPort;
+
         void applyTo(ObjectNode request, String address) {
+            if (coaPort != null) {
+                request.put("coaPort", coaPort);
+            }
             PolicyFields.set(request, "address", address);
             PolicyFields.set(request, "name", name);
             PolicyFields.set(request, "kind", type);

@@ -104,6 +104,7 @@ final class VoucherCommands extends CommandGroup {
                             "voucherState",
                             console.messages()
                                     .text("aaa.vouchers." + voucher.path("state").asText()))
+                    .put("stillOnline", voucher.path("online").asBoolean())
                     .put("firstUse", UsageText.moment(voucher.path("firstUse")))
                     .put("timeOnline", UsageText.time(voucher.path("seconds")))
                     .put("volume", UsageText.volume(voucher.path("bytes")));
@@ -119,7 +120,8 @@ final class VoucherCommands extends CommandGroup {
                                         "voucherState",
                                         "firstUse",
                                         "timeOnline",
-                                        "volume"));
+                                        "volume",
+                                        "stillOnline"));
         return ExitCode.DONE;
     }
 

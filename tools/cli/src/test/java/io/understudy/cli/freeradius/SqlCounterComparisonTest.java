@@ -9,7 +9,6 @@ import io.understudy.aaa.migration.MigrationTable;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Packet;
-import io.understudy.aaa.quota.QuotaTables;
 import io.understudy.aaa.quota.QuotaVerdicts;
 import io.understudy.aaa.quota.UsageRepository;
 import io.understudy.aaa.store.RadiusTables;
@@ -149,7 +148,7 @@ class SqlCounterComparisonTest {
                             "postgresql://part@"
                                     + postgres.place().addresses()
                                     + "/postgres?currentSchema=site");
-            QuotaTables.writable(postgres::place).connect().close();
+            RadiusTables.writable(postgres::place).connect().close();
             Map<String, String> theirs = new TreeMap<>();
             Map<String, String> ours = new TreeMap<>();
             try (Connection connection = RadiusTables.writable(postgres::place).connect()) {
