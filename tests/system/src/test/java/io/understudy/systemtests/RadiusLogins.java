@@ -59,6 +59,9 @@ final class RadiusLogins {
     /** Stops. Fails if a login has failed, and records the slowest as a benchmark figure. */
     void assertAllAccepted(String during, Duration aim) {
         List<String> logins = stop();
+        System.out.println(
+                "logins of a second or more: "
+                        + logins.stream().filter(line -> line.matches("\\w+ \\d{4,} .*")).toList());
         assertEquals(
                 List.of(),
                 logins.stream().filter(l -> !l.startsWith("accepted ")).toList(),
