@@ -2,13 +2,13 @@
 
 import { h } from "../page/dom.js";
 import { field, form, query, save, send } from "../page/form.js";
-import { actions, button, card, choice, get, mark, openListing, small, table } from "../page/listing.js";
+import { actions, button, card, choice, get, keep, mark, openListing, small, table } from "../page/listing.js";
 import { minute, number, t } from "../page/text.js";
 import { grantText, input, showIssued } from "./issued.js";
 
 /**
  * @typedef {{ id: number, code: string, product: string, quantity: number, months: number | null, note: string, created: string,
- *   state: "UNUSED" | "USED" | "REVOKED", used: string, ends: string, licence: string, node: string, endUser: string }} Code
+ *   state: "UNUSED" | "USED" | "REVOKED", used: string, ends: string, licence: string, node: string, endUser: string, renewal: boolean }} Code
  */
 
 const TONES = { UNUSED: "good", USED: "quiet", REVOKED: "quiet" };
@@ -45,11 +45,11 @@ function list(codes) {
   /** @type {[string, (code: Code) => unknown][]} */
   const columns = [
     ["licences.code", (one) => [h("span", { class: "mono" }, one.code), small(one.note)]], ["licences.product", (one) => one.product],
-    ["licences.count", grant], ["licences.state", status], ["licences.do", action],
+    ["licences.count", (one) => [grant(one), one.renewal && small(t("licences.renewal"))]], ["licences.state", status], ["licences.do", action],
   ];
   return card("licences.codes", small(t(model.issues ? "licences.codes-why" : "licences.codes-at-centre")),
     actions(model.issues && button("licences.create-codes", "create"), model.issues && button("licences.redeem", "redeem"),
-      codes.length > 0 && button("licences.export-codes", "export")),
+      model.issues && button("licences.codes-template", "template"), codes.length > 0 && button("licences.export-codes", "export")),
     table(codes, model.text || model.state ? "licences.none-fits" : "licences.no-codes", ...columns),
     model.total > 0 && small(t("licences.shown", { shown: number(codes.length), total: number(model.total) })),
     actions(model.next && button("licences.more", "more")));
@@ -71,10 +71,11 @@ function create() {
     field("ask-quantity", "licences.count", { type: "number", required: true, min: 1, max: 1000000 }, "licences.quantity-hint"),
     field("ask-months", "licences.months", { type: "number", min: 1, max: 1000 }, "licences.months-hint"),
     field("ask-number", "licences.code-count", { type: "number", required: true, min: 1, max: 1000, value: 1 }, undefined),
-    field("ask-note", "licences.note", { maxlength: 160 }, "licences.entitlement-hint"))], t("licences.make"), async () => {
+    field("ask-note", "licences.note", { maxlength: 160 }, "licences.entitlement-hint")),
+  h("label", { class: "check" }, h("input", { type: "checkbox", id: "ask-renewal" }), " ", t("licences.renewal-hint"))], t("licences.make"), async () => {
     await send("POST", "licences/codes", {
       product: input("ask-product").value, quantity: input("ask-quantity").valueAsNumber, months: input("ask-months").valueAsNumber || null,
-      codes: input("ask-number").valueAsNumber, note: input("ask-note").value,
+      codes: input("ask-number").valueAsNumber, note: input("ask-note").value, renewal: input("ask-renewal").checked,
     });
     Object.assign(model, { text: "", state: "" });
     await act(() => read());
@@ -113,6 +114,7 @@ const act = openListing({
   title: "licences.codes", needs: "licences.change", model, read, contents,
   clicks: {
     create, redeem, revoke,
+    template: () => keep({ name: "codes.csv", text: "code,note\r\n" }),
     more: () => act(() => read(model.next)),
     download: (/** @type {string} */ licence) => act(async () => showIssued([await get(`licences/codes/licences/${licence}`)])),
     export: () => act(() => save(query("licences/codes/table", { text: model.text, state: model.state }), "codes.csv")),

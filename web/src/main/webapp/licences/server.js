@@ -110,7 +110,10 @@ async function look(file) {
   model.done = "";
   const found = await bring("licences/files", { dryRun: true }, file);
   openDialog([h("h2", {}, file.name), h("p", {}, described(found)), h("p", {}, t(found.kind === "INVITATION" ? "licences.compare-key" : "licences.signed-by")),
-    h("p", { class: "line print" }, found.fingerprint), buttons(t("licences.bring"))], () => again(async () => {
+    h("p", { class: "line print" }, found.fingerprint),
+    found.unusedCodes?.length > 0 && h("div", {}, h("p", {}, mark("warn", t("licences.unused-codes"))),
+      h("ul", {}, found.unusedCodes.map((one) => h("li", {}, `${one.product}: ${number(one.count)} × ${number(one.quantity)}`)))),
+    buttons(t("licences.bring"))], () => again(async () => {
     const brought = await bring("licences/files", {}, file);
     model.done = t(brought.answer ? "licences.carry-back" : "licences.brought");
     if (brought.answer) {

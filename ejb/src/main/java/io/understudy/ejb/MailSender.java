@@ -6,13 +6,17 @@ import io.understudy.alerts.config.AlertDestination.MailSecurity;
 import io.understudy.alerts.delivery.DeadlineSocketFactory;
 import io.understudy.alerts.delivery.NotificationSender;
 import io.understudy.alerts.rule.NotificationText;
+import io.understudy.licences.view.LicenceFile;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.ParameterList;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Date;
@@ -40,23 +44,12 @@ final class MailSender implements NotificationSender {
     public void send(
             AlertDestination to, List<NotificationText> notices, Consumer<NotificationText> taken)
             throws IOException {
-        MailEnvelope envelope = to.mail().orElseThrow();
         try {
-            MimeMessage message = new MimeMessage(Session.getInstance(settings(to, envelope)));
-            message.setFrom(new InternetAddress(envelope.sender()));
-            for (String receiver : envelope.to()) {
-                message.addRecipient(RecipientType.TO, new InternetAddress(receiver));
-            }
+            MimeMessage message = message(to, to.mail().orElseThrow().to());
             message.setSubject(subject(notices), "UTF-8");
             message.setText(text(notices), "UTF-8");
             message.setSentDate(Date.from(notices.get(notices.size() - 1).notice().time()));
-            // Suppresses out-of-office replies.
-            message.setHeader("Auto-Submitted", "auto-generated");
-            if (envelope.user().isEmpty()) {
-                Transport.send(message);
-            } else {
-                Transport.send(message, envelope.user(), envelope.password());
-            }
+            transmit(to, message);
         } catch (MessagingException e) {
             if (isForSome(e)) {
                 notices.forEach(taken);
@@ -64,6 +57,54 @@ final class MailSender implements NotificationSender {
             throw new IOException(words(e), e);
         }
         notices.forEach(taken);
+    }
+
+    /** Sends a text file through a destination's server to another recipient. */
+    void sendFile(
+            AlertDestination server,
+            String recipient,
+            String subject,
+            String text,
+            LicenceFile file)
+            throws IOException {
+        try {
+            MimeMessage message = message(server, List.of(recipient));
+            message.setSubject(subject, "UTF-8");
+            MimeBodyPart body = new MimeBodyPart();
+            body.setText(text, "UTF-8");
+            MimeBodyPart attachment = new MimeBodyPart();
+            attachment.setText(file.text(), "UTF-8");
+            ParameterList parameters = new ParameterList();
+            parameters.set("filename", file.name(), "UTF-8");
+            attachment.setHeader("Content-Disposition", "attachment" + parameters);
+            message.setContent(new MimeMultipart(body, attachment));
+            transmit(server, message);
+        } catch (MessagingException e) {
+            throw new IOException(words(e), e);
+        }
+    }
+
+    private MimeMessage message(AlertDestination server, List<String> recipients)
+            throws MessagingException {
+        MailEnvelope envelope = server.mail().orElseThrow();
+        MimeMessage message = new MimeMessage(Session.getInstance(settings(server, envelope)));
+        message.setFrom(new InternetAddress(envelope.sender()));
+        for (String recipient : recipients) {
+            message.addRecipient(RecipientType.TO, new InternetAddress(recipient));
+        }
+        // Suppresses out-of-office replies.
+        message.setHeader("Auto-Submitted", "auto-generated");
+        return message;
+    }
+
+    private static void transmit(AlertDestination server, MimeMessage message)
+            throws MessagingException {
+        MailEnvelope envelope = server.mail().orElseThrow();
+        if (envelope.user().isEmpty()) {
+            Transport.send(message);
+        } else {
+            Transport.send(message, envelope.user(), envelope.password());
+        }
     }
 
     /** Returns whether some recipients got the mail. That counts as delivered, with an error. */

@@ -8,9 +8,12 @@ import io.understudy.alerts.config.AlertDestination;
 import io.understudy.alerts.config.AlertSettingsFile;
 import io.understudy.alerts.delivery.DeadlineSocketFactory;
 import io.understudy.alerts.rule.NotificationText;
+import io.understudy.licences.view.LicenceFile;
+import io.understudy.part.control.ServiceException;
 import io.understudy.testsupport.Timing;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -126,6 +130,32 @@ class MailSenderTest {
                                             taken -> {}));
             assertTrue(refused.getMessage().contains("STARTTLS"), refused.getMessage());
             assertEquals(List.of(), server.messages());
+        }
+    }
+
+    @Test
+    void aLicenceGoesToTheApplicantOnlyAsAnAttachment() throws Exception {
+        LicenceFile file = new LicenceFile("网管-alpha.pair.txt", "signed");
+        try (MailServer server = new MailServer(false)) {
+            Optional<AlertDestination> relay = Optional.of(duty(server.port()));
+            assertThrows(
+                    ServiceException.class,
+                    () ->
+                            LicenceMail.send(
+                                    file, "a@b.c\r\nBcc: x@y.z", relay, "alpha", Locale.ENGLISH));
+            LicenceMail.send(file, " li＠example.org", relay, "alpha", Locale.ENGLISH);
+            assertEquals(
+                    List.of("RCPT TO:<li@example.org>"),
+                    server.commands().stream().filter(line -> line.startsWith("RCPT")).toList());
+            MimeMessage message =
+                    new MimeMessage(
+                            Session.getInstance(new Properties()),
+                            new ByteArrayInputStream(
+                                    server.messages().get(0).getBytes(StandardCharsets.UTF_8)));
+            var attachment = ((MimeMultipart) message.getContent()).getBodyPart(1);
+            assertEquals(
+                    file,
+                    new LicenceFile(attachment.getFileName(), attachment.getContent().toString()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.ejb.services;
 
+import io.understudy.core.metric.Sample;
 import io.understudy.ejb.clusters.OtherClusters;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
@@ -113,4 +114,7 @@ public interface ServiceManagement {
 
     /** Returns the other clusters, which are stored with the services' settings. */
     OtherClusters otherClusters();
+
+    /** Returns the metrics of the periodic checks, without blocking. */
+    List<Sample> samples();
 }

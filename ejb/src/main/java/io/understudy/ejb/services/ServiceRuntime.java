@@ -1,6 +1,7 @@
 package io.understudy.ejb.services;
 
 import io.understudy.cluster.peer.ClusterCipher;
+import io.understudy.core.metric.Sample;
 import io.understudy.core.node.NodeName;
 import io.understudy.ejb.clusters.OtherClusters;
 import io.understudy.ejb.management.ServiceRegistry;
@@ -226,5 +227,10 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+    }
+
+    @Override
+    public List<Sample> samples() {
+        return licences.samples();
     }
 }

@@ -24,6 +24,7 @@ import io.understudy.json.Json;
 import io.understudy.licences.client.AuthorityTrust;
 import io.understudy.licences.file.LicenceContact;
 import io.understudy.licences.file.LicenceGrant;
+import io.understudy.licences.view.BroughtFile;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetWriter;
 import io.understudy.part.store.PartPostgres;
@@ -96,7 +97,8 @@ class AuthorisationCodeTest {
     private List<AuthorisationCode> create(String product, int quantity, Integer months, int count)
             throws ServiceException {
         return codes.create(
-                new AuthorisationCodeRequest(product, quantity, months, count, "order 17"), "root");
+                new AuthorisationCodeRequest(product, quantity, months, count, "order 17", false),
+                "root");
     }
 
     private String code(int quantity, Integer months) throws ServiceException {
@@ -118,15 +120,17 @@ class AuthorisationCodeTest {
 
     /** Returns the quantity that the product is told, or -1 if it has no licence. */
     private static long quantity(LicenceBench at, String node) throws Exception {
+        return answer(at, node).path("quantity").asLong(-1);
+    }
+
+    private static JsonNode answer(LicenceBench at, String node) throws Exception {
         URI url = URI.create(at.url(VIRTUAL) + "/v1/activations/" + node + "/NMS");
-        JsonNode answer =
-                Json.STRICT.readTree(
-                        AuthorityTrust.client(at.authority())
-                                .send(
-                                        HttpRequest.newBuilder(url).build(),
-                                        HttpResponse.BodyHandlers.ofString())
-                                .body());
-        return answer.path("quantity").asLong(-1);
+        return Json.STRICT.readTree(
+                AuthorityTrust.client(at.authority())
+                        .send(
+                                HttpRequest.newBuilder(url).build(),
+                                HttpResponse.BodyHandlers.ofString())
+                        .body());
     }
 
     @Test
@@ -252,7 +256,8 @@ class AuthorisationCodeTest {
     @Test
     void aSiteSendsItsContactsAndActivatesWhatTheCentreIssues() throws Exception {
         try (LicenceBench site = new LicenceBench(postgres, directory.resolve("site"))) {
-            AuthorisationCodeRequest one = new AuthorisationCodeRequest("NMS", 1, null, null, null);
+            AuthorisationCodeRequest one =
+                    new AuthorisationCodeRequest("NMS", 1, null, null, null, null);
             String foreign =
                     site.bean(AuthorisationCodeService.class).create(one, "root").get(0).code();
             LicenceContact university =
@@ -355,5 +360,80 @@ class AuthorisationCodeTest {
         assertEquals(0, quantity(server, "alpha"));
         server.activate("alpha", "MAIN", redeem(hostFile, code(4, null)).file().text());
         assertEquals(4, quantity(server, "alpha"));
+    }
+
+    private String renewal(int quantity, Integer months) throws ServiceException {
+        return codes.create(
+                        new AuthorisationCodeRequest("NMS", quantity, months, 1, "", true), "root")
+                .get(0)
+                .code();
+    }
+
+    private LocalDate today() throws ServiceException {
+        return LocalDate.now(server.bean(LicenceRules.class).clock());
+    }
+
+    @Test
+    void anEarlyRenewalKeepsTheRemainingDaysAndALateOneStartsToday() throws Exception {
+        String secondEnd = today().plusMonths(12).plusMonths(12).minusDays(1).toString();
+        IssuedLicence first = redeem(hostFile, code(100, 12), code(5, null));
+        server.activate("alpha", "MAIN", first.file().text());
+        server.clock.pass(Duration.ofDays(300));
+        IssuedLicence renewed = redeem(hostFile, renewal(50, 12), renewal(50, 12));
+        assertEquals(
+                List.of(new LicenceGrant(100, secondEnd), new LicenceGrant(5, "")),
+                renewed.grants());
+        assertEquals(renewed.grants(), redemptions.get(first.licence()).grants());
+        server.activate("alpha", "MAIN", renewed.file().text());
+        server.activate("alpha", "MAIN", first.file().text());
+        server.clock.pass(Duration.ofDays(70));
+        assertEquals(105, quantity(server, "alpha"));
+        assertEquals(secondEnd, answer(server, "alpha").path("quantityEnds").asText());
+        assertEquals(5, answer(server, "alpha").path("nextQuantity").asLong());
+
+        server.clock.pass(Duration.ofDays(800));
+        assertEquals(
+                new LicenceGrant(100, today().plusMonths(6).minusDays(1).toString()),
+                redeem(hostFile, renewal(100, 6)).grants().get(0));
+    }
+
+    @Test
+    void aRenewalOfMoreThanTheLicenceHasUsesNoCode() throws Exception {
+        assertEquals("months MISSING", refusal(() -> renewal(1, null)));
+        assertEquals(
+                "licences-renewal-exceeds",
+                refusal(() -> redeem(hostFile, code(10, 12), code(500, null), renewal(11, 12))));
+        assertEquals(0, count("USED"));
+    }
+
+    @Test
+    void theStandbysHostFileExpandsThePairsLicence() throws Exception {
+        server.start("beta", "machine-2", "large");
+        String standby = server.hostFile("beta");
+        IssuedLicence first = redeem(hostFile, code(100, null));
+        server.activate("alpha", "MAIN", first.file().text());
+        server.activate("beta", "STANDBY", first.file().text());
+        IssuedLicence expanded = redeem(standby, code(50, null));
+        assertEquals(first.main(), expanded.main());
+        server.activate("beta", "STANDBY", expanded.file().text());
+        assertEquals(
+                List.of(150L, 150L), List.of(quantity(server, "alpha"), quantity(server, "beta")));
+    }
+
+    @Test
+    void licenceFilesStayValidWhenACentreIsJoinedAndLeft() throws Exception {
+        String own = redeem(hostFile, code(100, null)).file().text();
+        create("NMS", 7, 12, 2);
+        try (LicenceBench centre = new LicenceBench(postgres, directory.resolve("centre"))) {
+            assertEquals(
+                    List.of(new BroughtFile.UnusedCodes("NMS", 7, 2)),
+                    server.apply(centre.invite("campus")).unusedCodes());
+            server.synchronisation().synchronise();
+            server.activate("alpha", "MAIN", own);
+            String central = centre.issue(hostFile, "");
+            server.synchronisation().leaveCentre();
+            server.activate("alpha", "MAIN", central);
+            assertEquals(2, server.bean(PairLicenceService.class).overview().activations().size());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.web.licences;
 
+import io.understudy.ejb.LicenceMail;
 import io.understudy.ejb.licences.LicenceChange;
 import io.understudy.ejb.licences.code.AuthorisationCode;
 import io.understudy.ejb.licences.code.AuthorisationCodeRequest;
@@ -15,11 +16,14 @@ import io.understudy.part.control.ServiceException;
 import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
+import io.understudy.web.node.NodeSource;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.part.CsvExport;
 import io.understudy.web.part.PageSize;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Caller;
 import io.understudy.web.security.Needs;
+import io.understudy.web.text.Texts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -32,10 +36,12 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -53,6 +59,8 @@ public class AuthorisationCodeResource {
 
     @Inject private AuthorisationCodeService codes;
     @Inject private RedemptionService redemptions;
+    @Inject private Subsystems subsystems;
+    @Inject private NodeSource source;
     @Context private SecurityContext security;
     @Context private HttpServletRequest request;
 
@@ -130,6 +138,29 @@ public class AuthorisationCodeResource {
     @Operation(summary = "Get a licence that was issued for authorisation codes, with its file")
     public IssuedLicence licence(@PathParam("licence") String licence) throws ServiceException {
         return redemptions.get(licence);
+    }
+
+    /** The recipient of a licence file. */
+    public record LicenceMailRequest(String to) {}
+
+    @POST
+    @Path("licences/{licence}/mail")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Needs(LicencePermissions.CHANGE)
+    @Operation(
+            summary =
+                    "Mail a licence file through the server of the first mail destination for alerts")
+    public LicenceMailRequest mail(@PathParam("licence") String licence, LicenceMailRequest body)
+            throws RefusedException, ServiceException {
+        RecordedChange.note(request, null, body, "");
+        LicenceMail.send(
+                redemptions.get(licence).file(),
+                body == null ? "" : body.to(),
+                subsystems.notices().mailServer(),
+                source.names().node(),
+                Locale.forLanguageTag(
+                        Texts.choose(null, request.getHeader(HttpHeaders.ACCEPT_LANGUAGE))));
+        return body;
     }
 
     private static String describe(IssuedLicence one) {

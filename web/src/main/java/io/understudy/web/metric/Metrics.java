@@ -2,8 +2,10 @@ package io.understudy.web.metric;
 
 import io.understudy.core.metric.Metric;
 import io.understudy.core.metric.Sample;
+import io.understudy.ejb.services.ServiceManagement;
 import io.understudy.node.face.Node;
 import io.understudy.web.node.NodeSource;
+import io.understudy.web.node.Subsystems;
 import io.understudy.web.presence.PresenceMetrics;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -48,6 +50,7 @@ public class Metrics {
     private MetricRegistry registry;
 
     @Inject private NodeSource source;
+    @Inject private Subsystems subsystems;
     @Inject private PresenceMetrics presence;
     @Inject private RadiusMetrics radius;
     @Resource private ManagedScheduledExecutorService executor;
@@ -106,7 +109,14 @@ public class Metrics {
                             .map(Node::samples)
                             .orElseGet(() -> List.of(Sample.of(Metric.NODE_UP, false)));
             take(
-                    Stream.of(samples, presence.samples(), radius.samples())
+                    Stream.of(
+                                    samples,
+                                    presence.samples(),
+                                    radius.samples(),
+                                    subsystems
+                                            .servicesIfPresent()
+                                            .map(ServiceManagement::samples)
+                                            .orElse(List.of()))
                             .flatMap(List::stream)
                             .toList());
             some = !values.isEmpty();

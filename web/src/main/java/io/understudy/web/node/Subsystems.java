@@ -40,9 +40,12 @@ public class Subsystems {
         return alertsIfPresent().orElseThrow(Subsystems::withoutNode);
     }
 
+    public Optional<ServiceManagement> servicesIfPresent() {
+        return find(ServiceManagement.class, services, ConsoleServices::services);
+    }
+
     public ServiceManagement services() throws RefusedException {
-        return find(ServiceManagement.class, services, ConsoleServices::services)
-                .orElseThrow(Subsystems::withoutNode);
+        return servicesIfPresent().orElseThrow(Subsystems::withoutNode);
     }
 
     public ClusterBackups backups() throws RefusedException {

@@ -1,6 +1,7 @@
 package io.understudy.web.notice;
 
 import io.understudy.alerts.api.Alerts;
+import io.understudy.alerts.config.AlertDestination;
 import io.understudy.alerts.config.AlertSettings;
 import io.understudy.alerts.config.AlertSettingsFile;
 import io.understudy.core.config.parse.Checked;
@@ -82,5 +83,10 @@ public final class FakeNotices implements Alerts {
                 new Trial("alpha", true, 12, null),
                 new Trial(
                         "beta", false, 3000, Phrase.plain("the manager does not confirm informs")));
+    }
+
+    @Override
+    public Optional<AlertDestination> mailServer() {
+        return settings().destinations().stream().filter(to -> to.mail().isPresent()).findFirst();
     }
 }

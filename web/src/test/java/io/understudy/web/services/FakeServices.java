@@ -1,6 +1,7 @@
 package io.understudy.web.services;
 
 import io.understudy.core.config.parse.Problem;
+import io.understudy.core.metric.Sample;
 import io.understudy.ejb.clusters.OtherClusters;
 import io.understudy.ejb.services.ServiceManagement;
 import io.understudy.ejb.services.ServiceType;
@@ -210,5 +211,10 @@ public final class FakeServices implements ServiceManagement {
     @Override
     public OtherClusters otherClusters() {
         return clusters.service;
+    }
+
+    @Override
+    public List<Sample> samples() {
+        return List.of();
     }
 }

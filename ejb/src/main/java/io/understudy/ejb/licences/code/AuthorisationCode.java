@@ -23,4 +23,5 @@ public record AuthorisationCode(
         String licence,
         String node,
         String host,
-        String endUser) {}
+        String endUser,
+        boolean renewal) {}

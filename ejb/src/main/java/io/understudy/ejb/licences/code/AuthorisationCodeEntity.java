@@ -2,7 +2,9 @@ package io.understudy.ejb.licences.code;
 
 import io.understudy.ejb.licences.LicenceErrors;
 import io.understudy.ejb.management.InstantConverter;
+import io.understudy.licences.file.LicenceGrant;
 import io.understudy.part.control.ServiceException;
+import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
@@ -14,9 +16,10 @@ import jakarta.persistence.Table;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 
-/** A code that adds a quantity to one licence, once. */
+/** A code that adds a quantity to one licence, or renews it, once. */
 @Entity
 @Table(name = "understudy_licence_code")
 public class AuthorisationCodeEntity {
@@ -45,6 +48,10 @@ public class AuthorisationCodeEntity {
     private Instant used;
 
     private LocalDate ends;
+    private boolean renewal;
+
+    @Column(name = "renewed_grants")
+    private String renewedGrants = "";
 
     protected AuthorisationCodeEntity() {}
 
@@ -56,6 +63,7 @@ public class AuthorisationCodeEntity {
         quantity = request.quantity();
         months = request.months();
         note = request.note();
+        renewal = request.renewal();
         created = now;
     }
 
@@ -84,11 +92,40 @@ public class AuthorisationCodeEntity {
         }
     }
 
-    /** Adds an unused code to a licence, and starts its term today. */
-    void useFor(IssuedLicenceEntity licence, Clock clock) {
+    boolean isRenewal() {
+        return renewal;
+    }
+
+    /** Uses the code for a licence that has the given grants so far. */
+    void useFor(IssuedLicenceEntity licence, List<LicenceGrant> grants, Clock clock)
+            throws ServiceException {
+        LocalDate today = LocalDate.now(clock);
+        if (renewal) {
+            long renewable = LicenceTerms.renewable(grants);
+            if (renewable < quantity) {
+                throw LicenceErrors.invalid(
+                        "licences-renewal-exceeds",
+                        code,
+                        quantity,
+                        product,
+                        licence.node(),
+                        renewable);
+            }
+            List<LicenceGrant> changes = LicenceTerms.renew(grants, quantity, months, today);
+            renewedGrants = LicenceGrant.format(changes);
+            ends = LocalDate.parse(LicenceGrant.lastDay(changes));
+        } else {
+            ends = months == null ? null : LicenceTerms.lastDay(today, months);
+        }
         issued = licence;
         used = clock.instant();
-        ends = months == null ? null : LocalDate.now(clock).plusMonths(months).minusDays(1);
+    }
+
+    /** Returns the changes that a used code made to its licence's grants. */
+    List<LicenceGrant> changes() {
+        return renewedGrants.isEmpty()
+                ? List.of(new LicenceGrant(quantity, Objects.toString(ends, "")))
+                : LicenceGrant.parse(renewedGrants);
     }
 
     AuthorisationCode toView() {
@@ -108,6 +145,7 @@ public class AuthorisationCodeEntity {
                 isUsed ? issued.licence() : "",
                 isUsed ? issued.node() : "",
                 isUsed ? issued.host() : "",
-                isUsed ? issued.endUser() : "");
+                isUsed ? issued.endUser() : "",
+                renewal);
     }
 }

@@ -9,6 +9,7 @@ import jakarta.validation.constraints.Min;
  *
  * @param months the term from the day on which a code is used; null for a perpetual licence
  * @param codes how many to create; null for one
+ * @param renewal whether they extend the term of an existing quantity instead of adding to it
  */
 public record AuthorisationCodeRequest(
         String product,
@@ -19,4 +20,5 @@ public record AuthorisationCodeRequest(
         @Min(value = 1, message = "NO_NUMBER")
                 @Max(value = CodeText.MAX_CODES, message = "NO_NUMBER")
                 Integer codes,
-        String note) {}
+        String note,
+        Boolean renewal) {}

@@ -9,6 +9,7 @@ import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
 import io.understudy.licences.store.LicenceFields;
 import io.understudy.part.control.ServiceException;
+import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.SheetWriter;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
@@ -41,7 +42,8 @@ public class AuthorisationCodeService {
                     "licence",
                     "node",
                     "host",
-                    "end user");
+                    "end user",
+                    "renewal");
 
     @Inject private AuthorisationCodeRepository codes;
     @Inject private LicenceSettingRepository settings;
@@ -59,7 +61,11 @@ public class AuthorisationCodeService {
                         request.quantity(),
                         request.months(),
                         Objects.requireNonNullElse(request.codes(), 1),
-                        fields.remark("note", request.note()));
+                        fields.remark("note", request.note()),
+                        Boolean.TRUE.equals(request.renewal()));
+        if (parsed.renewal() && parsed.months() == null) {
+            fields.add("months", FieldFault.MISSING, "");
+        }
         fields.check();
         settings.requireNoCentre();
         Instant now = rules.clock().instant();
@@ -119,7 +125,8 @@ public class AuthorisationCodeService {
                 code.licence(),
                 code.node(),
                 code.host(),
-                code.endUser());
+                code.endUser(),
+                code.renewal() ? "yes" : "no");
     }
 
     /** Revokes a code that has not been used. */

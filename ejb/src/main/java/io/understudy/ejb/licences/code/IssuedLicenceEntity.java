@@ -57,6 +57,10 @@ public class IssuedLicenceEntity {
         return licence;
     }
 
+    boolean isFor(String server) {
+        return recipient.equals(server);
+    }
+
     String product() {
         return product;
     }

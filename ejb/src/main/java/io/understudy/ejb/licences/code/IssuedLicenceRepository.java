@@ -8,7 +8,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Finds and stores the licences that were issued for codes. */
@@ -46,20 +45,16 @@ public class IssuedLicenceRepository {
 
     /** Returns the quantities of a licence's codes by their last day, the perpetual one last. */
     public List<LicenceGrant> grants(IssuedLicenceEntity licence) {
-        return entityManager
-                .createQuery(
-                        "SELECT SUM(c.quantity), c.ends FROM AuthorisationCodeEntity c"
-                                + " WHERE c.issued = :licence GROUP BY c.ends ORDER BY c.ends",
-                        Object[].class)
-                .setParameter("licence", licence)
-                .getResultList()
-                .stream()
-                .map(
-                        row ->
-                                new LicenceGrant(
-                                        ((Number) row[0]).longValue(),
-                                        Objects.toString(row[1], "")))
-                .toList();
+        return LicenceTerms.sum(
+                entityManager
+                        .createQuery(
+                                "SELECT c FROM AuthorisationCodeEntity c WHERE c.issued = :licence",
+                                AuthorisationCodeEntity.class)
+                        .setParameter("licence", licence)
+                        .getResultList()
+                        .stream()
+                        .flatMap(code -> code.changes().stream())
+                        .toList());
     }
 
     public void save(IssuedLicenceEntity licence) {

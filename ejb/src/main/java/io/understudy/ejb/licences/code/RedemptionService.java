@@ -4,10 +4,13 @@ import io.understudy.ejb.licences.LicenceErrors;
 import io.understudy.ejb.licences.LicenceRules;
 import io.understudy.ejb.licences.pair.HostFileVerifier;
 import io.understudy.ejb.licences.pair.IssuedLicence;
+import io.understudy.ejb.licences.pair.PairLicenceService;
 import io.understudy.ejb.licences.server.LicenceSettingRepository;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
+import io.understudy.licences.file.HostIdentity;
+import io.understudy.licences.file.LicenceGrant;
 import io.understudy.licences.file.SignedFile;
 import io.understudy.licences.file.SignedKind;
 import io.understudy.licences.pair.PairLicences;
@@ -19,11 +22,13 @@ import jakarta.validation.constraints.NotNull;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Issues and expands licences for authorisation codes. */
 @Stateless
@@ -34,22 +39,36 @@ public class RedemptionService {
     @Inject private IssuedLicenceRepository licences;
     @Inject private HostFileVerifier hostFiles;
     @Inject private LicenceSettingRepository settings;
+    @Inject private PairLicenceService pairs;
     @Inject private LicenceRules rules;
 
     /**
      * Adds all codes or none to the licences of a host, and returns these, one for each product.
-     * The licences of the node's former host move to this one. The service's write lock, which both
-     * nodes share, lets only one request use a code.
+     * The licences of the node's former host move to this one. A standby's host file stands for the
+     * licences that it backs. The service's write lock, which both nodes share, lets only one
+     * request use a code.
      */
     public List<IssuedLicence> redeem(
             @NotNull(message = LicenceErrors.NO_BODY) RedemptionRequest request)
             throws ServiceException {
         byte[] text = Objects.toString(request.hostFile(), "").getBytes(StandardCharsets.UTF_8);
         SignedFile hostFile = SignedFile.read(text, SignedKind.HOST);
-        LicensedHost main = hostFiles.verify(hostFile).host();
+        HostIdentity identity = hostFiles.verify(hostFile);
+        LicensedHost main = identity.host();
         List<AuthorisationCodeEntity> entered = require(CodeText.read(request));
 
         Map<String, IssuedLicenceEntity> byProduct = licencesOf(hostFile.signer(), main);
+        List<IssuedLicenceEntity> backed = backedLicences(hostFile.signer(), identity);
+        for (IssuedLicenceEntity licence : backed) {
+            IssuedLicenceEntity other = byProduct.putIfAbsent(licence.product(), licence);
+            if (other != null
+                    && backed.contains(other)
+                    && entered.stream()
+                            .anyMatch(code -> code.product().equals(licence.product()))) {
+                throw LicenceErrors.invalid(
+                        "licences-standby-of-two", main.node(), other.node(), licence.node());
+            }
+        }
         for (AuthorisationCodeEntity code : entered) {
             byProduct.computeIfAbsent(
                     code.product(),
@@ -58,19 +77,52 @@ public class RedemptionService {
         if (byProduct.isEmpty()) {
             throw LicenceErrors.invalid("licences-codes-needed", main.node());
         }
-        Clock clock = rules.clock();
+
         for (IssuedLicenceEntity licence : byProduct.values()) {
-            licence.assignTo(hostFile);
+            if (!backed.contains(licence)) {
+                licence.assignTo(hostFile);
+            }
         }
         byProduct.values().forEach(licences::save);
-        for (AuthorisationCodeEntity code : entered) {
-            code.useFor(byProduct.get(code.product()), clock);
-        }
+
         List<IssuedLicence> issued = new ArrayList<>();
         for (IssuedLicenceEntity licence : byProduct.values()) {
-            issued.add(sign(licence));
+            issued.add(licence.sign(use(entered, licence), settings.signingKey()));
         }
         return issued;
+    }
+
+    /** Uses the codes of a licence's product, and returns its grants afterwards. */
+    private List<LicenceGrant> use(
+            List<AuthorisationCodeEntity> entered, IssuedLicenceEntity licence)
+            throws ServiceException {
+        Clock clock = rules.clock();
+        List<LicenceGrant> grants = licences.grants(licence);
+        for (AuthorisationCodeEntity code : entered) {
+            if (code.product().equals(licence.product())) {
+                code.useFor(licence, grants, clock);
+                grants =
+                        LicenceTerms.sum(
+                                Stream.concat(grants.stream(), code.changes().stream()).toList());
+            }
+        }
+        return grants;
+    }
+
+    private List<IssuedLicenceEntity> backedLicences(String recipient, HostIdentity identity)
+            throws ServiceException {
+        // This server's own host file may be older than the activation.
+        List<String> ids =
+                recipient.equals(settings.fingerprint())
+                        ? pairs.standbyLicences(identity.host().node())
+                        : identity.standbyLicences();
+        return ids.stream()
+                .flatMap(id -> licences.find(id).stream())
+                .filter(
+                        licence ->
+                                licence.isFor(recipient)
+                                        && !licence.node().equals(identity.host().node()))
+                .toList();
     }
 
     /** Returns a licence again, with all codes that were added to it. */
@@ -89,7 +141,11 @@ public class RedemptionService {
             }
             known.get(code).requireUnused();
         }
-        return List.copyOf(known.values());
+        // Renewals come last, so that they can extend what the same request adds.
+        return entered.stream()
+                .map(known::get)
+                .sorted(Comparator.comparing(AuthorisationCodeEntity::isRenewal))
+                .toList();
     }
 
     private Map<String, IssuedLicenceEntity> licencesOf(String recipient, LicensedHost main) {

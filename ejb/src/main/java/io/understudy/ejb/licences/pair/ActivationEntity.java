@@ -13,6 +13,7 @@ import jakarta.persistence.ManyToOne;
 import jakarta.persistence.Table;
 import jakarta.validation.constraints.NotEmpty;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -72,7 +73,10 @@ public class ActivationEntity {
 
     /** Takes the term and grants of a later file of the same licence: codes are only ever added. */
     void expandTo(ActivationEntity other) {
-        if (other.everGranted() > everGranted()) {
+        if (Comparator.comparingLong(ActivationEntity::everGranted)
+                        .thenComparingLong(ActivationEntity::weightedEnd)
+                        .compare(other, this)
+                > 0) {
             ends = other.ends;
             grants = other.grants;
         }
@@ -80,6 +84,14 @@ public class ActivationEntity {
 
     private long everGranted() {
         return LicenceGrant.quantityOn(LicenceGrant.parse(grants), LocalDate.MIN);
+    }
+
+    /** Returns a number that grows with each renewal. */
+    private long weightedEnd() {
+        return LicenceGrant.parse(grants).stream()
+                .filter(grant -> !grant.ends().isEmpty())
+                .mapToLong(grant -> grant.quantity() * LocalDate.parse(grant.ends()).toEpochDay())
+                .sum();
     }
 
     boolean hasRole(String wanted) {

@@ -11,7 +11,6 @@ import io.understudy.licences.file.PairLicence;
 import io.understudy.licences.file.SignedFile;
 import io.understudy.licences.file.SignedKind;
 import io.understudy.licences.store.LicenceFields;
-import io.understudy.licences.view.CentreState;
 import io.understudy.licences.view.LicensedHost;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
@@ -89,7 +88,7 @@ public class ActivationService {
     private PairLicence verify(byte[] licenceFile) throws ServiceException {
         SignedFile file = SignedFile.read(licenceFile, SignedKind.PAIR);
         String own = settings.fingerprint();
-        file.requireSigner(List.of(settings.centre().map(CentreState::fingerprint).orElse(own)));
+        file.requireSigner(settings.licenceIssuers());
         PairLicence licence = file.content(PairLicence.class);
         SignedFile.requireRecipient(licence.recipient(), own);
         return licence;

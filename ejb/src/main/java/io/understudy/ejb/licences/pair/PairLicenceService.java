@@ -64,8 +64,21 @@ public class PairLicenceService {
         return SignedFile.write(
                 SignedKind.HOST,
                 host.node(),
-                new HostIdentity(host, applicant, replaced, endUser, contact),
+                new HostIdentity(
+                        host, applicant, replaced, endUser, contact, standbyLicences(host.node())),
                 settings.signingKey());
+    }
+
+    /** Returns the IDs of the licences that are activated on a node as standby. */
+    @ReadOnly
+    public List<String> standbyLicences(String node) throws ServiceException {
+        return overview().activations().stream()
+                .filter(
+                        activation ->
+                                activation.node().equals(node)
+                                        && activation.role().equals(ActivationEntity.STANDBY))
+                .map(PairActivation::licence)
+                .toList();
     }
 
     /** Issues a licence for a host file that this server or one of its sites has signed. */

@@ -14,6 +14,7 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Accesses the server's keys, name and centre: JSON documents whose format the daemon defines. */
 @ApplicationScoped
@@ -73,6 +74,17 @@ public class LicenceSettingRepository {
     /** Returns the centre; empty if this server issues its own entitlements and licences. */
     public Optional<CentreState> centre() throws ServiceException {
         return Jdbc.run(entityManager, CentreLink::state);
+    }
+
+    /**
+     * Returns the keys whose licences are valid here: this server's and its centres', also former
+     * ones.
+     */
+    public List<String> licenceIssuers() throws ServiceException {
+        return Stream.concat(
+                        Stream.of(fingerprint()),
+                        Jdbc.run(entityManager, CentreLink::fingerprints).stream())
+                .toList();
     }
 
     /** Refuses a change that only the centre may make. */

@@ -1,5 +1,6 @@
 package io.understudy.alerts.api;
 
+import io.understudy.alerts.config.AlertDestination;
 import io.understudy.core.view.NoticesView;
 import io.understudy.core.view.NoticesView.Trial;
 import io.understudy.node.face.InvalidConfigurationException;
@@ -39,4 +40,7 @@ public interface Alerts {
      * @throws RefusedException if the destination does not exist
      */
     List<Trial> tryOut(String destination, String by) throws RefusedException;
+
+    /** Returns the first mail destination with its password, for other mail than alerts. */
+    Optional<AlertDestination> mailServer();
 }

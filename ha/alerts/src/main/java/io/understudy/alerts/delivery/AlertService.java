@@ -223,4 +223,11 @@ final class AlertService implements Alerts {
             trials.release();
         }
     }
+
+    @Override
+    public Optional<AlertDestination> mailServer() {
+        return kept.present().settings().destinations().stream()
+                .filter(to -> to.mail().isPresent())
+                .findFirst();
+    }
 }

@@ -175,6 +175,16 @@ public enum Metric {
             "bytes",
             "size of the accounting, login or command table with its indexes, measured every minute",
             "table"),
+    LICENCE_OVERUSE(
+            "understudy_licence_overuse",
+            "products",
+            "products of licence accounts that exceed their entitlements, for `GRACE` and `OVERDUE`;"
+                    + " on the active node, every minute",
+            "state"),
+    LICENCE_SYNCHRONISED(
+            "understudy_licence_synchronised",
+            "0 or 1",
+            "0: the licence server cannot synchronise with its centre; on the active node of a site"),
     PRESENCE_READY(
             "understudy_presence_ready", "0 or 1", "1: this node's presence server takes users"),
     PRESENCE_SESSIONS(

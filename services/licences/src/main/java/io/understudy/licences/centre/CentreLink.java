@@ -25,6 +25,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,10 @@ public final class CentreLink {
     private static final KeptSetting<Progress> PROGRESS =
             new KeptSetting<>("synchronisation", Progress.class);
     private static final KeptSetting<String> TOLD_URL = new KeptSetting<>("told", String.class);
+    private static final KeptSetting<Boolean> OFFLINE = new KeptSetting<>("offline", Boolean.class);
+    private static final KeptSetting<String[]> FORMER_CENTRES =
+            new KeptSetting<>("former-centres", String[].class);
+    private static final int MAX_CENTRES = 20;
     private static final Duration AFTER_TROUBLE = Duration.ofMinutes(1);
 
     private final ServerKeys keys;
@@ -135,7 +140,40 @@ public final class CentreLink {
                         "",
                         clock.millis(),
                         ""));
-        return new BroughtFile(file.kind().name(), invitation.url(), file.signer(), 0, 0, null);
+        return new BroughtFile(
+                file.kind().name(),
+                invitation.url(),
+                file.signer(),
+                0,
+                0,
+                null,
+                unusedCodes(connection));
+    }
+
+    private static List<BroughtFile.UnusedCodes> unusedCodes(Connection connection)
+            throws SQLException {
+        return BoundSql.all(
+                connection,
+                "SELECT product, quantity, count(*) FROM understudy_licence_code"
+                        + " WHERE issued IS NULL AND NOT revoked GROUP BY 1, 2 ORDER BY 1, 2",
+                row ->
+                        new BroughtFile.UnusedCodes(
+                                row.getString(1), row.getLong(2), row.getLong(3)));
+    }
+
+    /** Returns the keys of the present centre and of the former ones, newest first. */
+    public static List<String> fingerprints(Connection connection) throws SQLException {
+        return Stream.concat(
+                        JOINED.read(connection).map(Joined::fingerprint).stream(),
+                        FORMER_CENTRES.read(connection).stream().flatMap(Arrays::stream))
+                .distinct()
+                .limit(MAX_CENTRES)
+                .toList();
+    }
+
+    /** Returns whether the centre's last answer came as a file. */
+    public static boolean isOffline(Connection connection) throws SQLException {
+        return OFFLINE.read(connection).orElse(false);
     }
 
     private static String checked(String url) throws ServiceException {
@@ -148,6 +186,8 @@ public final class CentreLink {
     /** Leaves the centre; its entitlements stay, as this licence server's own. */
     public static void leave(Connection connection) throws SQLException, ServiceException {
         joined(connection);
+        FORMER_CENTRES.write(connection, fingerprints(connection).toArray(String[]::new));
+        OFFLINE.remove(connection);
         JOINED.remove(connection);
         BoundSql.change(connection, "UPDATE understudy_licence_entitlement SET central = false");
         BoundSql.change(
@@ -248,6 +288,7 @@ public final class CentreLink {
         entitle(connection, answer, names, issued);
         if (file.kind() == SignedKind.ANSWER) {
             answered(connection, answer);
+            OFFLINE.write(connection, from.isEmpty());
             List<String> urls =
                     Stream.of(
                                     checked(answer.url()),
@@ -270,7 +311,8 @@ public final class CentreLink {
                 file.signer(),
                 names.size(),
                 answer.entitlements(),
-                null);
+                null,
+                List.of());
     }
 
     private static void entitle(

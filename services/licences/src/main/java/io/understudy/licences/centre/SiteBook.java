@@ -121,7 +121,8 @@ public final class SiteBook {
                 file.signer(),
                 newer ? request.accounts().size() : 0,
                 answer.entitlements(),
-                SignedFile.write(SignedKind.ANSWER, site.name(), answer, keys.signing(connection)));
+                SignedFile.write(SignedKind.ANSWER, site.name(), answer, keys.signing(connection)),
+                List.of());
     }
 
     private static void take(Connection connection, long site, List<SiteRequest.Used> accounts)

@@ -73,6 +73,7 @@ public final class SynchronisationControl implements ControlRoutes {
                 result.fingerprint(),
                 result.accounts(),
                 result.entitlements(),
-                null);
+                null,
+                result.unusedCodes());
     }
 }

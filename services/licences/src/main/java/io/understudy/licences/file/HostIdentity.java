@@ -13,10 +13,12 @@ import java.util.List;
  * @param replaces the licences that were made for the node's former host
  * @param endUser who uses the product
  * @param applicantContact who requests the licence, such as a reseller
+ * @param standbyLicences the licences that are activated on the node as standby
  */
 public record HostIdentity(
         LicensedHost host,
         String applicant,
         List<String> replaces,
         @JsonSetter(nulls = Nulls.AS_EMPTY) LicenceContact endUser,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) LicenceContact applicantContact) {}
+        @JsonSetter(nulls = Nulls.AS_EMPTY) LicenceContact applicantContact,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> standbyLicences) {}

@@ -84,6 +84,21 @@ public final class PairLicences {
                 .max(Comparator.comparingLong(Activation::quantity));
     }
 
+    /** Returns the next reduction of a product's quantity on a node. */
+    public Optional<QuantityFall> nextFall(Connection connection, String node, String product)
+            throws SQLException {
+        return QuantityFall.next(
+                BoundSql.all(
+                        connection,
+                        "SELECT grants FROM understudy_licence_activation"
+                                + " JOIN understudy_licence_host h USING (node)"
+                                + " WHERE node = ? AND product = ? AND host = h.id",
+                        row -> LicenceGrant.parse(row.getString(1)),
+                        node,
+                        LicenceFields.plain(product)),
+                LocalDate.now(clock));
+    }
+
     private Activation read(ResultSet row) throws SQLException {
         LocalDate ends = row.getObject("ends", LocalDate.class);
         LocalDate today = LocalDate.now(clock);

@@ -11,6 +11,7 @@ import io.understudy.licences.file.SignedFile;
 import io.understudy.licences.file.SignedKind;
 import io.understudy.licences.name.ProductName;
 import io.understudy.licences.pair.PairLicences;
+import io.understudy.licences.pair.QuantityFall;
 import io.understudy.licences.store.LicenceLines;
 import io.understudy.licences.wire.LeaveRequest;
 import io.understudy.licences.wire.ProductProblem;
@@ -110,6 +111,8 @@ public final class ProductRoutes implements HttpHandler {
                                     () ->
                                             ProductProblem.NOT_ACTIVATED.because(
                                                     "The node has no valid licence for this product."));
+            Optional<QuantityFall> fall =
+                    lines.change(c -> pairs.nextFall(c, activation.group(1), activation.group(2)));
             send(
                     exchange,
                     200,
@@ -121,7 +124,11 @@ public final class ProductRoutes implements HttpHandler {
                                     "ends",
                                     valid.ends(),
                                     "quantity",
-                                    valid.quantity())));
+                                    valid.quantity(),
+                                    "quantityEnds",
+                                    fall.map(next -> next.lastDay().toString()).orElse(""),
+                                    "nextQuantity",
+                                    fall.map(QuantityFall::after).orElse(valid.quantity()))));
         } else if (method.equals("POST") && path.equals(SiteBook.PATH)) {
             send(
                     exchange,

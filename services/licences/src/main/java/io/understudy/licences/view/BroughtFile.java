@@ -1,5 +1,7 @@
 package io.understudy.licences.view;
 
+import java.util.List;
+
 /**
  * The effect of a signed file.
  *
@@ -7,6 +9,7 @@ package io.understudy.licences.view;
  * @param from the centre's address, or the site's name
  * @param fingerprint of the key that has signed it
  * @param answer what to carry back; null but for a request
+ * @param unusedCodes of an invitation: this server's own codes, which a site cannot redeem
  */
 public record BroughtFile(
         String kind,
@@ -14,4 +17,9 @@ public record BroughtFile(
         String fingerprint,
         int accounts,
         int entitlements,
-        LicenceFile answer) {}
+        LicenceFile answer,
+        List<UnusedCodes> unusedCodes) {
+
+    /** The number of unused authorisation codes with one product and quantity. */
+    public record UnusedCodes(String product, long quantity, long count) {}
+}

@@ -108,6 +108,8 @@ paths:
                   role: { type: string, enum: [MAIN, STANDBY] }
                   ends: { type: string, description: "The last day; empty: no end" }
                   quantity: { type: integer, format: int64, description: "What its authorisation codes grant today; 0: issued without codes" }
+                  quantityEnds: { type: string, description: "The last day of that quantity; empty if it never falls" }
+                  nextQuantity: { type: integer, format: int64, description: "The quantity after that day" }
         default: { $ref: "#/components/responses/problem" }
 components:
   securitySchemes:

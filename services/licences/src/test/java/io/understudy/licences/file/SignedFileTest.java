@@ -24,7 +24,8 @@ class SignedFileTest {
                     "研发部",
                     List.of(),
                     new LicenceContact("大学", "李", "", "", "li@example.org"),
-                    new LicenceContact());
+                    new LicenceContact(),
+                    List.of());
 
     private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
     private final String text = SignedFile.write(SignedKind.HOST, "alpha", CONTENT, key).text();
@@ -83,7 +84,8 @@ class SignedFileTest {
                         "IT",
                         List.of(),
                         new LicenceContact(),
-                        new LicenceContact()),
+                        new LicenceContact(),
+                        List.of()),
                 new SignedFile(SignedKind.HOST, "key", request).content(HostIdentity.class));
         assertEquals(
                 new PairLicence("key", "1", "NMS", CONTENT.host(), "", List.of(), List.of()),

@@ -67,6 +67,7 @@ final class CodeCommands extends CommandGroup {
                     String product,
             @Option(names = "--quantity", paramLabel = "N", required = true) int quantity,
             @Option(names = "--months", paramLabel = "N") Integer months,
+            @Option(names = "--renewal") boolean renewal,
             @Option(names = "--count", paramLabel = "N") Integer count,
             @Option(names = "--note", paramLabel = "TEXT", descriptionKey = "licences.option.note")
                     String note) {
@@ -78,6 +79,9 @@ final class CodeCommands extends CommandGroup {
                         .put("months", months)
                         .put("codes", count)
                         .put("note", note);
+        if (renewal) {
+            request.put("renewal", true);
+        }
         JsonNode created = node.client(console).post(CODES, request);
         node.tell(
                 console,
@@ -114,7 +118,8 @@ final class CodeCommands extends CommandGroup {
                             "state",
                             "licence",
                             "endUser",
-                            "note");
+                            "note",
+                            "renewal");
                     if (!page.path("next").asText().isEmpty()) {
                         console.say("aaa.more", limit);
                     }
@@ -216,6 +221,28 @@ final class CodeCommands extends CommandGroup {
         JsonNode issued =
                 node.client(console).get(CODES + "/licences/" + RestPath.encoded(licence));
         save(node, issued, List.of(issued), directory);
+        return ExitCode.DONE;
+    }
+
+    @Command
+    int mail(
+            @Mixin NodeOptions node,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "LICENCE",
+                            descriptionKey = "licences.option.licence")
+                    String licence,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "ADDRESS",
+                            descriptionKey = "licences.option.recipient")
+                    String address) {
+        JsonNode sent =
+                node.client(console)
+                        .post(
+                                CODES + "/licences/" + RestPath.encoded(licence) + "/mail",
+                                NodeClient.JSON.createObjectNode().put("to", address));
+        node.tell(console, sent, () -> console.say("licences.mailed", licence, address));
         return ExitCode.DONE;
     }
 

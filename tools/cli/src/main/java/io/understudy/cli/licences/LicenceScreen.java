@@ -60,7 +60,9 @@ record LicenceScreen(Console console) {
     }
 
     private static String cell(JsonNode value) {
-        boolean none = value.asText("").isEmpty() || (value.isNumber() && value.asLong() == 0);
+        boolean none =
+                value.asText("").isEmpty()
+                        || ((value.isNumber() || value.isBoolean()) && value.asLong() == 0);
         return none ? "-" : value.asText();
     }
 }

@@ -10,7 +10,8 @@ public final class CodeSchema {
 
     /** Applied after the main schema. */
     public static final Schema SCHEMA =
-            new Schema(CodeSchema.class, "understudy_licence_code_schema", 1);
+            new Schema(CodeSchema.class, "understudy_licence_code_schema", 1)
+                    .extendedBy("licence_renewal");
 
     private CodeSchema() {}
 }
