@@ -82,6 +82,10 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <jna.version>5.19.0</jna.version>
     <picocli.version>4.7.7</picocli.version>
+    <stringprep.version>2.2</stringprep.version>
+    <converse.version>14.0.0</converse.version>
+    <converse.sha256>634f31fa0f7b0e47f1abc60d870ff6805c737577399920ebe92da4c7e5bcaff0</converse.sha256>
+    <npm.registry>https://registry.npmjs.org</npm.registry>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <slf4j.version>2.0.20</slf4j.version>
     <commons-compress.version>1.28.0</commons-compress.version>

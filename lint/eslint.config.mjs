@@ -3,6 +3,6 @@ import globals from "globals";
 
 export default [
   js.configs.recommended,
-  { files: ["web/src/main/webapp/**"], languageOptions: { globals: globals.browser } },
-  { ignores: ["web/src/main/webapp/**"], languageOptions: { globals: globals.node } },
+  { files: ["web/src/main/webapp/**", "**/webclient/**"], languageOptions: { globals: globals.browser } },
+  { ignores: ["web/src/main/webapp/**", "**/webclient/**"], languageOptions: { globals: globals.node } },
 ];

@@ -21,6 +21,19 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-ldap</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.understudy</groupId>
+      <artifactId>understudy-pki</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.ongres.stringprep</groupId>
+      <artifactId>saslprep</artifactId>
+      <version>${stringprep.version}</version>
+    </dependency>
     <!-- A PostgreSQL for tests. -->
     <dependency>
       <groupId>io.understudy</groupId>
@@ -29,7 +42,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- A real client, and a site's directory. -->
+    <!-- A real client. -->
     <dependency>
       <groupId>org.igniterealtime.smack</groupId>
       <artifactId>smack-tcp</artifactId>
@@ -46,11 +59,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.unboundid</groupId>
-      <artifactId>unboundid-ldapsdk</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.understudy</groupId>
       <artifactId>understudy-test-support</artifactId>
       <scope>test</scope>
@@ -58,6 +66,42 @@
   </dependencies>
   <build>
     <plugins>
+      <!-- Converse is published on npm only. The archive is checked, and kept in the local repository. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>web-client</id>
+            <phase>generate-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target xmlns:unless="ant:unless">
+                <property name="cache" value="${settings.localRepository}/.cache/npm"/>
+                <property name="archive" value="${cache}/converse.js-${converse.version}.tgz"/>
+                <property name="files" value="${project.build.directory}/converse-${converse.version}"/>
+                <mkdir dir="${cache}"/>
+                <get src="${npm.registry}/converse.js/-/converse.js-${converse.version}.tgz" dest="${archive}" skipexisting="true" maxtime="600"/>
+                <checksum file="${archive}" algorithm="SHA-256" property="${converse.sha256}" verifyproperty="intact"/>
+                <delete file="${archive}" unless:true="${intact}"/>
+                <fail unless:true="${intact}" message="${archive} had a wrong checksum and was deleted; build again"/>
+                <untar src="${archive}" compression="gzip" dest="${files}" overwrite="false">
+                  <patternset includes="*/LICENSE */COPYRIGHT */dist/*.min.js */dist/converse.min.css */dist/*.wasm */dist/emoji.json
+                      */dist/images/** */dist/sounds/** */dist/webfonts/** */dist/**/en*.js */dist/**/ja*.js */dist/**/ko*.js */dist/**/zh*.js"/>
+                  <cutdirsmapper dirs="1"/>
+                </untar>
+                <copy todir="${project.build.outputDirectory}/META-INF/converse">
+                  <fileset dir="${files}" includes="LICENSE COPYRIGHT"/>
+                </copy>
+                <zip destfile="${project.build.outputDirectory}/io/understudy/presence/ejabberd/web-client.zip" modificationtime="2026-01-01T00:00:00">
+                  <fileset dir="${files}"/>
+                  <fileset dir="src/main/webclient"/>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

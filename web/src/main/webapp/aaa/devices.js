@@ -95,7 +95,7 @@ function openDevice(device) {
     h("label", {}, h("span", {}, t("aaa.signed")), h("select", { id: "ask-signed" },
       SIGNED.map((one) => h("option", { value: one, selected: one === there.signed }, t(`aaa.signed-${one}`))))),
     field("ask-kind", "aaa.kind", { value: there.kind, maxlength: 30 }),
-    field("ask-coa-port", "aaa.coa-port", { type: "number", required: true, min: 1, max: 65535, value: there.coaPort ?? 3799 }),
+    field("ask-coa-port", "aaa.coaPort", { type: "number", required: true, min: 1, max: 65535, value: there.coaPort ?? 3799 }),
     field("ask-note", "aaa.note", { value: there.note ?? "", maxlength: 200 }))],
   t(device ? "aaa.save" : "aaa.add-now"), async () => {
     await send(device ? "PUT" : "POST", `aaa/devices${device ? `/${device.id}` : ""}`, {

@@ -38,7 +38,9 @@ function users() {
   return card("presence.users",
     model.total > 0 && small(t("presence.shown", { shown: number(model.found.length), total: number(model.total) })),
     sortable(table(model.found, model.text || model.home ? "presence.none-fits" : "presence.no-users",
-      ["presence.name", (one) => [`${one.name}@${model.state.domain}`, small(one.directory && t("presence.directory"))]], ["presence.home", home],
+      ["presence.name", (one) => [`${one.name}@${model.state.domain}`, small(one.directory && t("presence.directory")),
+        (one.disabled || one.suspended) && mark("warn", t(one.disabled ? "presence.disabled" : "presence.suspended"))]],
+      ["presence.home", home], ["presence.contact-groups", (one) => one.groups.join(", ") || "–"],
       ["presence.waiting", (one) => number(one.waiting)],
       change && ["presence.do", (one) => deeds(button("presence.change", "change", one.name), button("presence.remove", "remove", one.name))]), order),
     actions(change && button("presence.add", "add", "", "main"), model.next && button("presence.more", "more"), change && button("presence.export", "export")));
@@ -60,9 +62,14 @@ function edit(user) {
   form(user?.name ?? t("presence.add"), [h("div", { class: "form" },
     !user && field("ask-name", "presence.name", { required: true, maxlength: 200 }),
     field("ask-password", "presence.password", { type: "password", autocomplete: "new-password" }, user ? "presence.password-stays" : "presence.password-hint"),
-    choice("ask-home", "presence.home", [["", unchosen], ...homes()], user?.pinned ? user.home : ""))],
+    choice("ask-home", "presence.home", [["", unchosen], ...homes()], user?.pinned ? user.home : ""),
+    field("ask-groups", "presence.contact-groups", { value: user?.groups.join(", ") ?? "", maxlength: 700 }, "presence.contact-groups-hint"),
+    user && h("label", { class: "check" }, h("input", { type: "checkbox", id: "ask-disabled", checked: user.disabled }), " ", t("presence.disabled")))],
   t("presence.save"), async () => {
-    await send(user ? "PUT" : "POST", path(user?.name ?? $("ask-name").value), { password: $("ask-password").value || null, home: $("ask-home").value, version: user?.version });
+    await send(user ? "PUT" : "POST", path(user?.name ?? $("ask-name").value), {
+      password: $("ask-password").value || null, home: $("ask-home").value, version: user?.version,
+      groups: user || $("ask-groups").value ? [$("ask-groups").value] : null, disabled: user && $("ask-disabled").checked,
+    });
     await act(() => read());
   }, user ? "ask-password" : "ask-name");
 }

@@ -1,11 +1,12 @@
 // The homes with how many of their users are at which node, and each node's server with its counters.
 
 import { h } from "../page/dom.js";
-import { form, query, send } from "../page/form.js";
+import { $, field, form, query, send } from "../page/form.js";
 import { refused } from "../page/frame.js";
 import { actions, button, card, get, mark, openListing, small, table } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { isSignedIn } from "../page/node.js";
+import { request } from "../page/request.js";
 import { sortable } from "../page/sorting.js";
 import { number, t } from "../page/text.js";
 
@@ -35,6 +36,7 @@ function homes() {
   const { homes: all, homeless, waiting, assignment, domain } = model.state;
   return card("presence.homes",
     small(`${domain} · ${t(`presence.assignment-${assignment}`)}`),
+    model.state.webClient && h("p", {}, t("presence.web-client"), " ", h("a", { href: model.state.webClient }, model.state.webClient)),
     sortable(table(all, "presence.no-homes",
       ["presence.home", (one) => [h("a", { href: query("../instance.html", { name: one.name }) }, one.name), small(one.address, "mono")]],
       ["presence.served", served],
@@ -80,7 +82,20 @@ function groups() {
     table(model.state.groups, "presence.no-servers",
       ["presence.group", (one) => one.name], ["presence.nodes", (one) => one.nodes.join(", ")], ["presence.ha", highAvailability],
       may("configuration.change") && ["presence.do", (one) => one.highAvailability
-        ? button("presence.ha-turn-off", "ha-off", one.name) : button("presence.turn-on", "ha-on", one.name)]));
+        ? button("presence.ha-turn-off", "ha-off", one.name) : button("presence.turn-on", "ha-on", one.name)]),
+    actions(may("configuration.change") && button("presence.add-group", "add-group")));
+}
+
+function addGroup() {
+  const list = (id) => $(id).value.normalize("NFKC").split(/[,、]/).map((one) => one.trim()).filter(Boolean);
+  form(t("presence.add-group"), [h("p", {}, t("presence.add-group-why")), h("div", { class: "form" },
+    field("ask-group", "presence.group", { required: true, maxlength: 63 }),
+    field("ask-nodes", "presence.nodes", { required: true, placeholder: "gamma, delta" }),
+    field("ask-addresses", "pairing.address", { required: true, placeholder: "10.78.0.103/24, 10.78.0.104/24" }))],
+  t("presence.save"), async () => {
+    await request("POST", "services/presence/enable?dryRun=false", { group: $("ask-group").value.trim(), nodes: list("ask-nodes"), addresses: list("ask-addresses") });
+    await act(read);
+  }, "ask-group");
 }
 
 // The servers learn of the change a moment after the response, which therefore counts until the next poll.
@@ -112,6 +127,7 @@ const act = openListing({
   clicks: {
     "send-home": () => confirmed("presence.send-home", "presence.send-home-why", {}, "POST", "presence/homecoming"),
     drain: (node) => confirmed("presence.drain", "presence.drain-why", { node }, "PUT", drain(node)),
+    "add-group": addGroup,
     undrain: (node) => change("DELETE", drain(node)),
     "ha-on": (group) => act(() => setHighAvailability("PUT", group)),
     "ha-off": (group) => form(t("presence.ha"), [h("p", {}, t("presence.ha-turn-off-why", { group }))], t("presence.turn-off"),

@@ -76,7 +76,7 @@ class ManagementIT {
     private static final String TOKEN = "0123456789abcdef".repeat(2);
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final PresenceUserRequest USER =
-            new PresenceUserRequest("a password", null, null);
+            new PresenceUserRequest("a password", null, null, null, null);
 
     @Inject private PresenceUserService users;
     @Inject private ServiceTransactions transactions;
@@ -124,13 +124,17 @@ class ManagementIT {
     void theSecondOfTwoEditorsIsTold() throws Exception {
         String version = users.create("ann", USER).version();
         PresenceUser first =
-                users.update("ann", new PresenceUserRequest("first password", null, version));
+                users.update(
+                        "ann",
+                        new PresenceUserRequest("first password", null, version, null, null));
 
         assertRefused(
                 Kind.EDIT_CONFLICT,
                 () ->
                         users.update(
-                                "ann", new PresenceUserRequest("second password", null, version)));
+                                "ann",
+                                new PresenceUserRequest(
+                                        "second password", null, version, null, null)));
 
         HttpResponse<String> page = get("api/v1/presence/users").join();
         assertTrue(page.body().contains(first.version()), page.body());

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Applies or reverts one import in chunks, within the caller's transaction. */
 final class ImportWriter<R> {
@@ -62,11 +63,22 @@ final class ImportWriter<R> {
 
     private void revert(List<RowChange<R>> chunk) throws SQLException {
         Map<String, R> stored = store.load(connection, chunk.stream().map(RowChange::key).toList());
+        Set<String> inUse =
+                Set.copyOf(
+                        store.inUse(
+                                connection,
+                                chunk.stream()
+                                        .filter(change -> change.former() == null)
+                                        .map(RowChange::key)
+                                        .toList()));
         Map<String, R> current = new HashMap<>();
         Map<String, R> restored = new HashMap<>();
         for (RowChange<R> change : chunk) {
             R now = stored.get(change.key());
-            if (now != null && change.later() != null && store.isSame(now, change.later())) {
+            if (now != null
+                    && !inUse.contains(change.key())
+                    && change.later() != null
+                    && store.isSame(now, change.later())) {
                 current.put(change.key(), now);
                 restored.put(change.key(), change.former());
             } else {

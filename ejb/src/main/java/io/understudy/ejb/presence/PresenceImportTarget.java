@@ -45,6 +45,7 @@ public class PresenceImportTarget implements ImportTarget {
         return new PresenceUserRows(
                 servers.homes().stream().map(GroupHomes.Home::name).collect(Collectors.toSet()),
                 users.count("", ""),
+                users.groupSizes(),
                 descriptor.setting("domain").orElseThrow(),
                 descriptor.setting("directory").map(Boolean::parseBoolean).orElse(false),
                 writes ? Optional.of(new SecureRandom()) : Optional.empty());

@@ -49,7 +49,8 @@ public class PresenceServerService {
                 servers.waitingMessages(),
                 homes,
                 views(),
-                DomainGroups.read(descriptor.state()).groups());
+                DomainGroups.read(descriptor.state()).groups(),
+                descriptor.setting("web-client").orElse(""));
     }
 
     public PresenceState allowDualRegistration(boolean allowed) throws ServiceException {

@@ -1,11 +1,13 @@
 package io.understudy.ejb.presence;
 
 import io.understudy.ejb.management.Versions;
+import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.util.Objects;
 
 /** A chat user. */
 @Entity
@@ -24,6 +26,11 @@ public class PresenceUserEntity {
     private String home = "";
 
     private boolean pinned;
+    private boolean disabled;
+    private boolean suspended;
+
+    @Column(name = "contact_groups")
+    private String groups;
 
     protected PresenceUserEntity() {}
 
@@ -41,12 +48,16 @@ public class PresenceUserEntity {
 
     /** Returns the values that administrators edit. */
     PresenceUserRows.PresenceRow values() {
-        return new PresenceUserRows.PresenceRow(scram, pinned ? home : "");
+        return new PresenceUserRows.PresenceRow(
+                scram, pinned ? home : "", Objects.toString(groups, ""), disabled);
     }
 
     /** A user who is no longer pinned stays at the same home until it is rebalanced. */
     void update(PresenceUserRows.PresenceRow values) {
         scram = values.scram();
+        groups = values.groups();
+        disabled = values.disabled();
+        suspended &= scram.isEmpty();
         pinned = !values.home().isEmpty();
         if (pinned) {
             home = values.home();
@@ -54,10 +65,19 @@ public class PresenceUserEntity {
     }
 
     String version() {
-        return Versions.of(scram, values().home());
+        return Versions.of(scram, values().home(), values().groups(), disabled);
     }
 
     PresenceUser toView(long waiting) {
-        return new PresenceUser(name, home, pinned, scram.isEmpty(), waiting, version());
+        return new PresenceUser(
+                name,
+                home,
+                pinned,
+                scram.isEmpty(),
+                waiting,
+                version(),
+                PresenceUserRows.split(values().groups()),
+                disabled,
+                suspended);
     }
 }

@@ -116,4 +116,15 @@ public class PresenceUserRepository {
                     return null;
                 });
     }
+
+    /** Returns the number of members of each contact group. */
+    public Map<String, Long> groupSizes() throws ServiceException {
+        return Jdbc.run(
+                entityManager,
+                connection ->
+                        BoundSql.byFirst(
+                                connection,
+                                "SELECT contact_group, count(*) FROM understudy_presence_member GROUP BY 1",
+                                row -> row.getLong(2)));
+    }
 }

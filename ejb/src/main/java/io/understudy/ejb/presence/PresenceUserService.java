@@ -10,6 +10,7 @@ import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import io.understudy.part.sheet.FieldReader;
 import io.understudy.part.sheet.SheetWriter;
+import io.understudy.presence.name.ChatNames;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
@@ -72,7 +73,7 @@ public class PresenceUserService {
     public void export(SheetWriter table) throws ServiceException {
         Map<String, String> addresses = new HashMap<>();
         servers.homes().forEach(home -> addresses.put(home.name(), home.address()));
-        table.add(List.of("name", "home", "homed at", "server"));
+        table.add(List.of("name", "home", "homed at", "server", "groups", "blocked"));
         String after = "";
         List<PresenceUserEntity> page;
         do {
@@ -83,7 +84,9 @@ public class PresenceUserService {
                                 user.name(),
                                 user.values().home(),
                                 user.home(),
-                                addresses.getOrDefault(user.home(), "")));
+                                addresses.getOrDefault(user.home(), ""),
+                                user.values().groups(),
+                                user.values().disabled() ? "yes" : "no"));
                 after = user.name();
             }
         } while (page.size() == EXPORT_PAGE);
@@ -97,6 +100,10 @@ public class PresenceUserService {
         Map<String, String> cells = new HashMap<>();
         Optional.ofNullable(request.password()).ifPresent(value -> cells.put("password", value));
         Optional.ofNullable(request.home()).ifPresent(value -> cells.put("home", value));
+        Optional.ofNullable(request.groups())
+                .ifPresent(value -> cells.put("groups", String.join(",", value)));
+        Optional.ofNullable(request.disabled())
+                .ifPresent(value -> cells.put("blocked", value ? "yes" : "no"));
         FieldReader fields = new FieldReader(0);
         PresenceUserRows.PresenceRow values =
                 rules.rows(true).read(fields, user.name(), cells, former);
@@ -123,7 +130,7 @@ public class PresenceUserService {
     }
 
     private String key(String name) throws ServiceException {
-        return PresenceUserRows.key(name, domain());
+        return ChatNames.key(name, domain());
     }
 
     private String domain() throws ServiceException {

@@ -1,10 +1,10 @@
 package io.understudy.ejb.presence;
 
+import io.understudy.presence.name.ChatNames;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.text.Normalizer;
 import java.util.Base64;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +47,7 @@ final class ScramPassword {
 
     static String of(String password, int iterations, byte[] salt) {
         try {
-            char[] prepared = Normalizer.normalize(password, Normalizer.Form.NFKC).toCharArray();
+            char[] prepared = ChatNames.password(password).toCharArray();
             byte[] salted =
                     SecretKeyFactory.getInstance("PBKDF2WithHmacSHA1")
                             .generateSecret(new PBEKeySpec(prepared, salt, iterations, KEY_BITS))

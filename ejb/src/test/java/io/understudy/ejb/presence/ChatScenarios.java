@@ -10,7 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs all chat scenarios on one pair of servers. A subclass chooses the ejabberd version. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ChatScenarios
-        implements DeliveryScenarios, RoomScenarios, AccountScenarios, InputScenarios {
+        implements DeliveryScenarios,
+                RoomScenarios,
+                AccountScenarios,
+                ContactScenarios,
+                InputScenarios {
 
     private final String settings;
     private ChatPair pair;

@@ -350,7 +350,11 @@ public final class PresenceBench implements AutoCloseable {
 
     /** Returns whether a node's ejabberd is ready, by its own report. */
     public boolean answers(String node) throws Exception {
-        return send(node, "part-presence", "GET", "report", "").body().contains("READY");
+        return report(node).contains("READY");
+    }
+
+    String report(String node) throws Exception {
+        return send(node, "part-presence", "GET", "report", "").body();
     }
 
     /** Returns the result of a node's health check. */
@@ -375,7 +379,7 @@ public final class PresenceBench implements AutoCloseable {
 
     /** Adds a user at a home; with an empty one it is chosen. */
     public void add(String name, String home) throws Exception {
-        users().create(name, new PresenceUserRequest(ChatSite.PASSWORD, home, null));
+        users().create(name, new PresenceUserRequest(ChatSite.PASSWORD, home, null, null, null));
     }
 
     /** Returns a session of a user at a node or a home, which has not appeared yet. */

@@ -90,7 +90,7 @@ class PresenceServersTest {
                 new PresenceBench(
                         postgres,
                         directory,
-                        "presence.upgrade-command=echo ran >> %s/upgrades; test ! -e %<s/refuse\ndirectory.url=ldap://127.0.0.1:%d\ndirectory.base=dc=test\n"
+                        "presence.upgrade-command=echo ran >> %s/upgrades; test ! -e %<s/refuse\ndirectory.url=ldap://127.0.0.1:%d\ndirectory.base=dc=test\ndirectory.sync-minutes=off\n"
                                 .formatted(directory, ldap.getListenPort()));
     }
 
@@ -180,7 +180,11 @@ class PresenceServersTest {
         assertRefused("NO_USER_NAME", () -> bench.add("x@other.test", null));
         assertRefused(
                 "TOO_SHORT",
-                () -> bench.users().create("new", new PresenceUserRequest("short", null, null)));
+                () ->
+                        bench.users()
+                                .create(
+                                        "new",
+                                        new PresenceUserRequest("short", null, null, null, null)));
         assertRefused("UNKNOWN", () -> bench.add("new", "nowhere"));
         assertEquals(1, bench.users().search("", "", SortOrder.of("name"), "", 50).total());
     }
@@ -232,7 +236,10 @@ class PresenceServersTest {
                     "2",
                     postgres.query(
                             "SELECT count(*) FROM rosterusers WHERE username IN ('one', 'other')"));
-            bench.users().update("one", new PresenceUserRequest("another password", null, null));
+            bench.users()
+                    .update(
+                            "one",
+                            new PresenceUserRequest("another password", null, null, null, null));
             one.await("<not-authorized");
             bench.users().remove("one");
             assertEquals(
@@ -535,5 +542,20 @@ class PresenceServersTest {
         } finally {
             bench.servers().drain(BETA, false);
         }
+    }
+
+    @Test
+    void aStartAfterARepairDoesNotReportTheFormerCause() throws Exception {
+        Path certificate = directory.resolve("site/chat.pem");
+        bench.kill(BETA);
+        Path away = Files.move(certificate, directory.resolve("away.pem"));
+        try {
+            bench.start(BETA);
+            until("the cause is reported", () -> bench.report(BETA).contains("chat.pem"));
+        } finally {
+            Files.move(away, certificate);
+        }
+        until("it starts", () -> bench.report(BETA).contains("STARTING"));
+        assertFalse(bench.report(BETA).contains("chat.pem"));
     }
 }

@@ -18,8 +18,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Runs a query on the first server that answers, always over TLS. Each query has a new connection,
- * so none goes stale or stays bound as a user. Referrals are not followed. Blocking, thread-safe.
+ * Runs a query on the first server that answers, over TLS. Each query has a new connection, so none
+ * goes stale or stays bound as a user. Referrals are not followed. Blocking, thread-safe.
  */
 public final class LdapClient {
 
@@ -27,9 +27,18 @@ public final class LdapClient {
      * Connection settings.
      *
      * @param serverTimeout for everything that one query does on one server, including connecting
+     * @param plainOnLoopback whether {@code ldap://} at a loopback address goes without StartTLS
      */
     public record Options(
-            Duration connectTimeout, Duration serverTimeout, HostNameCheck hostNameCheck) {}
+            Duration connectTimeout,
+            Duration serverTimeout,
+            HostNameCheck hostNameCheck,
+            boolean plainOnLoopback) {
+        public Options(
+                Duration connectTimeout, Duration serverTimeout, HostNameCheck hostNameCheck) {
+            this(connectTimeout, serverTimeout, hostNameCheck, false);
+        }
+    }
 
     /** Work on one connection. After an exception it is repeated on the next server. */
     @FunctionalInterface
@@ -72,7 +81,13 @@ public final class LdapClient {
                     new LDAPConnection(
                             sockets, connectionOptions(), server.host(), server.port())) {
                 ResultCode secured =
-                        server.startTls() ? startTls(connection, sockets) : ResultCode.SUCCESS;
+                        server.startTls()
+                                        && !(options.plainOnLoopback()
+                                                && connection
+                                                        .getConnectedInetAddress()
+                                                        .isLoopbackAddress())
+                                ? startTls(connection, sockets)
+                                : ResultCode.SUCCESS;
                 if (secured.equals(ResultCode.SUCCESS)) {
                     return new Result<>(
                             Optional.of(query.run(new LdapSession(server, connection))), failures);

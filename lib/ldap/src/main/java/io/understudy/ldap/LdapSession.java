@@ -1,20 +1,25 @@
 package io.understudy.ldap;
 
+import com.unboundid.asn1.ASN1OctetString;
 import com.unboundid.ldap.sdk.BindResult;
 import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchRequest;
+import com.unboundid.ldap.sdk.SearchResult;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
+import com.unboundid.ldap.sdk.controls.SimplePagedResultsControl;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The encrypted connection of one {@link LdapClient.Query}. Not thread-safe. */
 public final class LdapSession {
@@ -23,6 +28,7 @@ public final class LdapSession {
     private static final String ACTIVE_DIRECTORY = "1.2.840.113556.1.4.800";
 
     private static final String CAPABILITIES = "supportedCapabilities";
+    private static final int PAGE_SIZE = 500;
     private static final int MAX_GROUP_DEPTH = 10;
     private static final int MAX_EXPANDED_GROUPS = 10_000;
     private static final int FILTERS_PER_SEARCH = 200;
@@ -48,6 +54,27 @@ public final class LdapSession {
     /** Returns the matching entries. */
     public List<SearchResultEntry> search(SearchRequest request) throws LDAPException {
         return connection.search(request).getSearchEntries();
+    }
+
+    /**
+     * Passes all matching entries to an action, page by page. Throws unless the result is complete.
+     */
+    public void searchAll(SearchRequest request, int limit, Consumer<Entry> action)
+            throws LDAPException {
+        ASN1OctetString cookie = null;
+        int count = 0;
+        do {
+            request.setControls(new SimplePagedResultsControl(PAGE_SIZE, cookie));
+            SearchResult page = connection.search(request);
+            count += page.getEntryCount();
+            if (count > limit) {
+                throw new LDAPException(
+                        ResultCode.SIZE_LIMIT_EXCEEDED, "more than " + limit + " entries match");
+            }
+            page.getSearchEntries().forEach(action);
+            SimplePagedResultsControl next = SimplePagedResultsControl.get(page);
+            cookie = next != null && next.moreResultsToReturn() ? next.getCookie() : null;
+        } while (cookie != null);
     }
 
     /**

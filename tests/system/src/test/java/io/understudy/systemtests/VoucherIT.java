@@ -41,11 +41,12 @@ class VoucherIT {
     /** A loopback address in the demo's network. */
     private static final String HOTSPOT = "127.77.0.50";
 
-    private static final String HOTSPOT_CONFIGURATION =
+    /** Takes the servers' network, the secret and the listen address. */
+    static final String HOTSPOT_CONFIGURATION =
             """
             libdir = /usr/lib/freeradius
             client servers {
-                ipaddr = 127.0.0.0/8
+                ipaddr = %s
                 secret = %s
             }
             modules {
@@ -63,8 +64,7 @@ class VoucherIT {
                     ok
                 }
             }
-            """
-                    .formatted(SECRET, HOTSPOT);
+            """;
 
     @TempDir private Path directory;
     private DemoProcess demo;
@@ -77,7 +77,9 @@ class VoucherIT {
         assumeTrue(Files.isExecutable(FREERADIUS), "FreeRADIUS is not installed");
         BuiltDistribution distribution = BuiltDistribution.find();
         distribution.markBuilt();
-        Files.writeString(directory.resolve("radiusd.conf"), HOTSPOT_CONFIGURATION);
+        Files.writeString(
+                directory.resolve("radiusd.conf"),
+                HOTSPOT_CONFIGURATION.formatted("127.0.0.0/8", SECRET, HOTSPOT));
         Process hotspot =
                 new ProcessBuilder(FREERADIUS.toString(), "-X", "-d", directory.toString())
                         .redirectErrorStream(true)
@@ -151,7 +153,7 @@ class VoucherIT {
         assertTrue(hotspotLog().contains("User-Name = \"" + name + "\""), this::hotspotLog);
         account(name, "Stop", 1_000_000_000);
         String rejected = awaitText(login, "Received Access-Reject");
-        assertTrue(rejected.contains("Reply-Message = \"Your maximum"), rejected);
+        assertTrue(rejected.contains("Reply-Message = \"Your data is used up"), rejected);
     }
 
     private void readReason(String name) throws Exception {

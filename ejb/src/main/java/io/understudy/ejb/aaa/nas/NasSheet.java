@@ -2,10 +2,10 @@ package io.understudy.ejb.aaa.nas;
 
 import io.understudy.aaa.policy.Device;
 import io.understudy.ejb.aaa.rule.RadiusFields;
-import io.understudy.ejb.aaa.rule.YesOrNo;
 import io.understudy.part.sheet.Cells;
 import io.understudy.part.sheet.RowStore;
 import io.understudy.part.sheet.SheetSubject;
+import io.understudy.part.sheet.YesOrNo;
 import io.understudy.part.store.SealedSecrets;
 import java.sql.Connection;
 import java.sql.SQLException;

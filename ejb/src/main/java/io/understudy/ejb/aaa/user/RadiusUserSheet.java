@@ -2,9 +2,9 @@ package io.understudy.ejb.aaa.user;
 
 import io.understudy.ejb.aaa.rule.AccessPolicy;
 import io.understudy.ejb.aaa.rule.RadiusFields;
-import io.understudy.ejb.aaa.rule.YesOrNo;
 import io.understudy.part.sheet.RowStore;
 import io.understudy.part.sheet.SheetSubject;
+import io.understudy.part.sheet.YesOrNo;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.SealedSecrets;
 import java.sql.Connection;

@@ -58,18 +58,26 @@ final class PresenceCalls {
         file = data.resolve("run").resolve("presence-homes");
     }
 
-    /** The first group decides how users are assigned, and when they log in again. */
+    /** The first group decides how users are assigned. Each group has its own re-login limits. */
     void belongTo(PresenceDomain domain, InstanceName instance) {
         List<InstanceConfiguration> homes = domain.homes();
         if (homes.stream().noneMatch(one -> one.name().equals(instance))) {
             return;
         }
         GroupConfiguration first = domain.groups().get(0);
+        GroupConfiguration own =
+                domain.groups().stream()
+                        .filter(
+                                group ->
+                                        group.instances().stream()
+                                                .anyMatch(one -> one.name().equals(instance)))
+                        .findFirst()
+                        .orElseThrow();
         group =
                 Map.of(
                         "assignment", first.assignment().name(),
-                        "reloginLeastMillis", first.timers().reloginLeast().toMillis(),
-                        "reloginMostMillis", first.timers().reloginMost().toMillis(),
+                        "reloginLeastMillis", own.timers().reloginLeast().toMillis(),
+                        "reloginMostMillis", own.timers().reloginMost().toMillis(),
                         "homes", homes.stream().map(PresenceCalls::home).toList());
     }
 

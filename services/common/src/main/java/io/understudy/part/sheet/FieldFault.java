@@ -27,6 +27,7 @@ public enum FieldFault {
     NO_SAFE_SECRET(
             "write up to 64 letters, digits and symbols, without spaces, quotes, ; ? \\ and |"),
     NO_USER_NAME("write up to 64 letters, digits and . _ - +, without spaces"),
+    NO_XMPP_TEXT("chat clients reject this character here: replace it"),
     NO_ADDRESSES("write one to four addresses"),
     NUMBER_FORMAT(
             "Excel has formatted it as a number: format the column as text and enter it again"),

@@ -68,6 +68,15 @@ public interface RowStore<R> {
         return List.of();
     }
 
+    /**
+     * Returns the keys of those that have data of their own, which undoing their import must not
+     * delete.
+     */
+    default Collection<String> inUse(Connection connection, Collection<String> keys)
+            throws SQLException {
+        return List.of();
+    }
+
     /** Returns whether both say the same. */
     boolean isSame(R one, R other);
 

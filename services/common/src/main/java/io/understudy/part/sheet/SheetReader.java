@@ -84,17 +84,7 @@ public final class SheetReader implements Closeable {
         }
         SheetLines lines =
                 Workbook.is(signature)
-                        ? new Workbook(
-                                file,
-                                line ->
-                                        line.cells().stream()
-                                                .flatMap(cell -> headings.match(cell).stream())
-                                                .anyMatch(
-                                                        match ->
-                                                                match.field()
-                                                                        .equals(
-                                                                                headings
-                                                                                        .required())))
+                        ? new Workbook(file, line -> namesRequiredField(line, headings))
                         : new TextSheet(file, encoding, language);
         try {
             return new SheetReader(lines, headings, choice);
@@ -167,5 +157,11 @@ public final class SheetReader implements Closeable {
                 .findFirst()
                 .orElseThrow(() -> new SheetException("sheet-heading-row", row))
                 .cells();
+    }
+
+    private static boolean namesRequiredField(SheetLine line, Headings headings) {
+        return line.cells().stream()
+                .flatMap(cell -> headings.match(cell).stream())
+                .anyMatch(match -> match.field().equals(headings.required()));
     }
 }

@@ -125,7 +125,21 @@ class SheetReaderTest {
     private static final String SHEETS =
             "application/vnd.openxmlformats-officedocument.spreadsheetml.";
 
+    @Test
+    void theTableIsFoundBehindACoverSheet() throws Exception {
+        String row = "<row r='%1$d'><c r='A%1$d' t='inlineStr'><is><t>%2$s</t></is></c></row>";
+        byte[] file =
+                workbook(
+                        row.formatted(1, "填表说明"),
+                        row.formatted(1, "用户名") + row.formatted(2, "ann"));
+        assertEquals(List.of(entry(2, Map.of("name", "ann"))), read(file, "en").entries());
+    }
+
     private static byte[] workbook(String rows) throws Exception {
+        return workbook(rows, "");
+    }
+
+    private static byte[] workbook(String rows, String secondSheet) throws Exception {
         String main = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\"";
         String office = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
         String packaged = "xmlns=\"http://schemas.openxmlformats.org/package/2006/";
@@ -154,7 +168,11 @@ class SheetReaderTest {
                         + " xmlns:r=\""
                         + office
                         + "\"><sheets>"
-                        + "<sheet name=\"a\" sheetId=\"1\" r:id=\"r1\"/></sheets></workbook>");
+                        + "<sheet name=\"a\" sheetId=\"1\" r:id=\"r1\"/>"
+                        + "<sheet name=\"b\" sheetId=\"2\" r:id=\"r3\"/></sheets></workbook>");
+        parts.put(
+                "xl/worksheets/sheet2.xml",
+                "<worksheet " + main + "><sheetData>" + secondSheet + "</sheetData></worksheet>");
         parts.put(
                 "xl/_rels/workbook.xml.rels",
                 "<Relationships "
@@ -162,6 +180,7 @@ class SheetReaderTest {
                         + "relationships\">"
                         + relation.formatted(1, "worksheet", "worksheets/sheet1.xml")
                         + relation.formatted(2, "styles", "styles.xml")
+                        + relation.formatted(3, "worksheet", "worksheets/sheet2.xml")
                         + "</Relationships>");
         parts.put(
                 "xl/styles.xml",

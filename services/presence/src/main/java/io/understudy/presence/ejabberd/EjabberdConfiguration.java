@@ -50,9 +50,28 @@ final class EjabberdConfiguration {
                   "urn:xmpp:bookmarks:*": {access_model: whitelist}
               mod_push: {db_type: sql, use_cache: false}
               mod_roster: {db_type: understudy, cache_size: 200000}
+              mod_shared_roster: {db_type: understudy}
               mod_stream_mgmt: {resume_timeout: 600, resend_on_timeout: true}
-              mod_vcard: {db_type: sql, use_cache: false}
+              mod_vcard: {db_type: sql, cache_size: 20000, cache_life_time: 60}
               mod_understudy: {}
+            """;
+
+    /**
+     * The policy keeps the client from contacting any other host by itself. Uploads may have
+     * another name.
+     */
+    private static final String WEB_CLIENT =
+            """
+              mod_http_fileserver:
+                docroot: %s
+                directory_indices: [index.html]
+                content_types: {.js: text/javascript, .json: application/json, .wasm: application/wasm}
+                custom_headers:
+                  Cache-Control: no-cache
+                  X-Content-Type-Options: nosniff
+                  Referrer-Policy: no-referrer
+                  Content-Security-Policy: "default-src 'self' data: blob: %s; script-src 'self' 'wasm-unsafe-eval';
+                    style-src 'self' 'unsafe-inline'; object-src 'none'; base-uri 'none'; frame-ancestors 'none'"
             """;
 
     private EjabberdConfiguration() {}
@@ -70,7 +89,8 @@ final class EjabberdConfiguration {
             EjabberdInstallation installed,
             Path certificate,
             DatabaseAddress database,
-            String uploadKey)
+            String uploadKey,
+            Path webClient)
             throws IOException {
         return """
                 hosts: [%s]
@@ -112,7 +132,7 @@ final class EjabberdConfiguration {
                 + listeners(settings, listenAddress)
                 + pushServices(settings.features().pushServices())
                 + MODULES
-                + optionalModules(settings.features(), uploadKey)
+                + optionalModules(settings.features(), uploadKey, webClient)
                 + (settings.directory().isPresent()
                         ? directory(settings.directory().get())
                         : "auth_method: [understudy]\n");
@@ -132,7 +152,7 @@ final class EjabberdConfiguration {
                     line.formatted(
                             features.webPort().getAsInt(),
                             "ejabberd_http, tls: true, backlog: 1024, protocol_options: [no_sslv3, no_tlsv1, no_tlsv1_1],"
-                                    + " request_handlers: {/ws: understudy_websocket, /upload: understudy_upload}"));
+                                    + " request_handlers: {/ws: understudy_websocket, /upload: understudy_upload, /: mod_http_fileserver}"));
         }
         if (!features.pushServices().isEmpty()) {
             text.append(line.formatted(features.serverPort(), "ejabberd_s2s_in, " + limits));
@@ -157,12 +177,13 @@ final class EjabberdConfiguration {
                                 .collect(Collectors.joining(", ")));
     }
 
-    private static String optionalModules(ChatFeatures features, String uploadKey) {
+    private static String optionalModules(ChatFeatures features, String uploadKey, Path webClient) {
         String dialback = features.pushServices().isEmpty() ? "" : "  mod_s2s_dialback: {}\n";
         if (features.webPort().isEmpty()) {
             return dialback;
         }
         return dialback
+                + WEB_CLIENT.formatted(quoted(webClient.toString()), features.uploadUrl() + "/")
                 + "  mod_http_upload: {put_url: %s, external_secret: %s, max_size: %d, access: all, rm_on_unregister: false}\n"
                         .formatted(
                                 quoted(features.uploadUrl()),

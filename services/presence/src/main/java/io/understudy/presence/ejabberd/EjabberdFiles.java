@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
 /**
  * The files from which ejabberd starts. They are made anew for each start: all that must last is in
@@ -46,6 +48,7 @@ public final class EjabberdFiles {
                     "mod_muc_understudy.erl",
                     "mod_privacy_understudy.erl",
                     "mod_roster_understudy.erl",
+                    "mod_shared_roster_understudy.erl",
                     "mod_understudy.erl",
                     "understudy_account.erl",
                     "understudy_affiliations.erl",
@@ -105,8 +108,9 @@ public final class EjabberdFiles {
         }
         Files.createDirectories(directory);
         share(directory, "rwxr-x---");
+        byte[] pem = Files.readAllBytes(settings.certificateFile());
         Path modules = modules(installed);
-        Path certificate = write("certificate.pem", Files.readAllBytes(settings.certificateFile()));
+        Path certificate = write("certificate.pem", pem);
         Path configuration =
                 write(
                         "ejabberd.yml",
@@ -116,7 +120,8 @@ public final class EjabberdFiles {
                                         installed,
                                         certificate,
                                         database,
-                                        HexFormat.of().formatHex(derived("upload")))
+                                        HexFormat.of().formatHex(derived("upload")),
+                                        webClient())
                                 .getBytes(StandardCharsets.UTF_8));
         Path link =
                 write(
@@ -222,6 +227,26 @@ public final class EjabberdFiles {
         DurableFile.syncTree(modules);
         Files.writeString(stamped, stamp);
         return modules;
+    }
+
+    /** Unpacks the web client, and returns its directory. */
+    private Path webClient() throws IOException {
+        Path root = directory.resolve("web-client");
+        DurableFile.removeTree(root);
+        share(Files.createDirectory(root), "rwxr-x---");
+        try (ZipInputStream zip =
+                new ZipInputStream(EjabberdFiles.class.getResourceAsStream("web-client.zip"))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (entry.isDirectory()) {
+                    share(Files.createDirectories(root.resolve(entry.getName())), "rwxr-x---");
+                } else {
+                    write("web-client/" + entry.getName(), zip.readAllBytes());
+                }
+            }
+        }
+        Path page = root.resolve("index.html");
+        Files.writeString(page, Files.readString(page).replace("@DOMAIN@", settings.domain()));
+        return root;
     }
 
     /** The link is TLS with a key that both have, and no other way to agree on one. */

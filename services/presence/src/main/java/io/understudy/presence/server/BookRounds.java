@@ -2,6 +2,7 @@ package io.understudy.presence.server;
 
 import io.understudy.part.health.DatabaseStatus;
 import io.understudy.part.health.ServiceFault;
+import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.WritableCopy;
 import io.understudy.part.told.ToldState;
 import io.understudy.presence.home.DomainGroups;
@@ -33,6 +34,7 @@ final class BookRounds implements Closeable {
     private final ServerKeeper keeper;
     private final WritableCopy copy;
     private final DatabaseStatus status = DatabaseStatus.ofPeriodicTask();
+    private volatile boolean inCharge;
     private Connection connection;
     private Optional<GroupHomes> adopted = Optional.empty();
     private String said = "";
@@ -54,6 +56,11 @@ final class BookRounds implements Closeable {
             if (!copy.isConnected()) {
                 connection = copy.connect();
                 PasswordChange.SCHEMA.bringUpToDate(connection);
+                BoundSql.change(
+                        connection,
+                        "UPDATE understudy_presence_setting SET default_contact_group = ?",
+                        settings.defaultContactGroup());
+                connection.commit();
                 PresenceTables.addEjabberd(connection, settings.tablesFile());
             }
             talk();
@@ -104,6 +111,12 @@ final class BookRounds implements Closeable {
                         HomeBook.group(connection), wishes, ServerBook.working(connection, others));
         connection.commit();
         keeper.hear(booked);
+        inCharge = first && told.isActive(settings.node());
+    }
+
+    /** Returns whether this node maintains the tables, which are then ready. Any thread. */
+    boolean isInCharge() {
+        return inCharge;
     }
 
     @Override

@@ -8,13 +8,16 @@ import io.understudy.part.health.MonitoredService;
 import io.understudy.part.health.PortProbe;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
+import io.understudy.part.store.WritableCopy;
 import io.understudy.part.told.ToldState;
 import io.understudy.presence.home.ServedHomes;
 import io.understudy.presence.settings.PresenceSettings;
+import io.understudy.presence.store.PresenceTables;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -43,6 +46,7 @@ public final class PresenceService implements MonitoredService {
     private final PresenceHealth health;
     private final ServerKeeper keeper;
     private final BookRounds rounds;
+    private final Optional<DirectorySync> sync;
 
     /**
      * Starts, also while no database answers.
@@ -56,6 +60,18 @@ public final class PresenceService implements MonitoredService {
         keeper = new ServerKeeper(settings, told, served, nanos);
         health = new PresenceHealth(settings, told, keeper);
         rounds = new BookRounds(settings, told, served, keeper);
+        sync =
+                settings.directory()
+                        .filter(directory -> directory.syncInterval().isPresent())
+                        .map(
+                                directory ->
+                                        new DirectorySync(
+                                                directory,
+                                                settings.domain(),
+                                                new WritableCopy(
+                                                        () -> told.place(settings.database()),
+                                                        PresenceTables.SCHEMA),
+                                                Clock.systemUTC()));
         ServiceDescriptor descriptor =
                 new ServiceDescriptor(
                         settings.database(),
@@ -65,6 +81,13 @@ public final class PresenceService implements MonitoredService {
                                 settings.domain(),
                                 "port",
                                 Integer.toString(settings.port()),
+                                "web-client",
+                                settings.features().webPort().isPresent()
+                                        ? settings.features()
+                                                        .uploadUrl()
+                                                        .replaceFirst("/upload$", "")
+                                                + "/"
+                                        : "",
                                 "link-port",
                                 Integer.toString(settings.linkPort()),
                                 "directory",
@@ -75,6 +98,13 @@ public final class PresenceService implements MonitoredService {
             open.push(rounds);
             open.push(RepeatedWork.every(KEEP_EVERY, "presence-keeper", keeper::round));
             open.push(RepeatedWork.every(BOOK_EVERY, "presence-book", rounds::round));
+            sync.ifPresent(
+                    task ->
+                            open.push(
+                                    RepeatedWork.every(
+                                            BOOK_EVERY,
+                                            "presence-directory",
+                                            () -> task.run(rounds.isInCharge()))));
             open.push(
                     new ControlServer(
                             settings.stateFile().resolveSibling(FOR_NODE),
@@ -100,7 +130,7 @@ public final class PresenceService implements MonitoredService {
 
     @Override
     public Health checkHealth() {
-        return health.check();
+        return health.check().or(sync.map(DirectorySync::health).orElse(Health.HEALTHY));
     }
 
     @Override

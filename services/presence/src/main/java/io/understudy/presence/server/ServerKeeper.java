@@ -28,6 +28,7 @@ final class ServerKeeper implements Closeable {
 
     private static final System.Logger LOG = System.getLogger(ServerKeeper.class.getName());
     private static final Duration AFTER_FAILED_START = Duration.ofSeconds(3);
+    private static final Duration AFTER_MISSING_FILE = Duration.ofMillis(250);
     private static final Duration UPGRADE_LIMIT = Duration.ofMinutes(30);
     private static final Duration HURRY_LIMIT = Duration.ofMillis(500);
 
@@ -153,18 +154,26 @@ final class ServerKeeper implements Closeable {
                     DatabaseAddress.of(told.writable().orElse(settings.database().addresses()));
             String key = Files.readString(settings.keyFile(), ISO_8859_1).strip();
             keyFingerprint = Optional.of(KeyFingerprint.of(key.getBytes(ISO_8859_1)));
-            Ejabberd started =
-                    new Ejabberd(
-                            new EjabberdFiles(settings)
-                                    .prepare(
-                                            told.ownAddress().orElseThrow(),
-                                            settings.listenAddress(told.addresses()),
-                                            database));
+            ProcessBuilder command =
+                    new EjabberdFiles(settings)
+                            .prepare(
+                                    told.ownAddress().orElseThrow(),
+                                    settings.listenAddress(told.addresses()),
+                                    database);
+            if (standing.report().state() == ServerReport.State.BROKEN) {
+                standing = ServerStanding.down(ServerReport.State.STARTING, "");
+            }
+            Ejabberd started = new Ejabberd(command);
             orders = new ServerOrders(started, settings, told, served, nanos);
             server = Optional.of(started);
             LOG.log(System.Logger.Level.INFO, "ejabberd {0} takes users", started.version());
         } catch (IOException e) {
-            nextStart = nanos.getAsLong() + AFTER_FAILED_START.toNanos();
+            nextStart =
+                    nanos.getAsLong()
+                            + (e instanceof FileSystemException
+                                            ? AFTER_MISSING_FILE
+                                            : AFTER_FAILED_START)
+                                    .toNanos();
             broken(e);
         }
     }

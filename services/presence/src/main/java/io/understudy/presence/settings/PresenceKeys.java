@@ -12,6 +12,8 @@ public final class PresenceKeys {
     public static final Setting DOMAIN = ALL.section("general").text("presence.domain");
     public static final Setting CERTIFICATE =
             ALL.add("presence.certificate-file", Kind.CERTIFICATES_AND_KEY);
+    public static final Setting CONTACT_GROUP =
+            ALL.text("presence.default-contact-group", "Everyone");
     public static final Setting LOGIN_RATE =
             ALL.number("presence.logins-per-second", 1000, 100_000);
     public static final Setting UPGRADE_COMMAND = ALL.add("presence.upgrade-command", Kind.COMMAND);
@@ -32,6 +34,7 @@ public final class PresenceKeys {
     public static final Setting LDAP_READER = ALL.text("directory.reader");
     public static final Setting LDAP_PASSWORD = ALL.add("directory.password-file", Kind.PASSWORD);
     public static final Setting LDAP_CA = ALL.add("directory.authority-file", Kind.CERTIFICATES);
+    public static final Setting LDAP_SYNC = ALL.numberOrOff("directory.sync-minutes", "15", 10_080);
     public static final Setting ARCHIVE_DAYS =
             ALL.section("storage").numberOrOff("presence.archive-retention-days", "365", 36_500);
     public static final Setting UPLOAD_MAX = ALL.number("presence.upload-max-mb", 50, 1024);

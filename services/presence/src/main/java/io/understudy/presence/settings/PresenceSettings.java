@@ -6,6 +6,7 @@ import io.understudy.part.settings.ListenPorts;
 import io.understudy.part.settings.PartFile;
 import io.understudy.part.settings.Setting;
 import io.understudy.part.store.PartDatabase;
+import io.understudy.presence.name.ChatNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param address at which ejabberd always listens
  * @param homeAddresses at which it listens while the home that is named is served here
  * @param linkPort at which the other node's server is reached
+ * @param defaultContactGroup of new users; empty for none
  * @param ejabberdPrefix below which ejabberd is installed
  * @param tablesFile ejabberd's own description of its tables
  * @param upgradeCommand which a shell runs while ejabberd is stopped for an upgrade
@@ -40,6 +42,7 @@ public record PresenceSettings(
         int port,
         int linkPort,
         int loginsPerSecond,
+        String defaultContactGroup,
         Optional<UserDirectory> directory,
         ChatFeatures features,
         Path ejabberdPrefix,
@@ -108,6 +111,12 @@ public record PresenceSettings(
                         file.number(PresenceKeys.PORT)),
                 ports.reserve(PresenceKeys.LINK_PORT.key(), TCP, nodeAddress, linkPort),
                 file.number(PresenceKeys.LOGIN_RATE),
+                matching(
+                                PresenceKeys.CONTACT_GROUP,
+                                file.value(PresenceKeys.CONTACT_GROUP),
+                                "|" + ChatNames.GROUP,
+                                "one name without @ or commas, or none")
+                        .replaceFirst("^none$", ""),
                 UserDirectory.of(file),
                 reserved(ChatFeatures.read(file, domain), ports, address),
                 prefix,

@@ -3,6 +3,7 @@ package io.understudy.presence.settings;
 import io.understudy.part.settings.PartFile;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -18,7 +19,8 @@ public record UserDirectory(
         String attribute,
         String reader,
         Optional<Path> passwordFile,
-        Optional<Path> authorityFile) {
+        Optional<Path> authorityFile,
+        Optional<Duration> syncInterval) {
 
     static Optional<UserDirectory> of(PartFile file) {
         return file.text(PresenceKeys.LDAP_URL).map(url -> read(file, url));
@@ -45,6 +47,7 @@ public record UserDirectory(
                 file.value(PresenceKeys.LDAP_ATTRIBUTE),
                 file.value(PresenceKeys.LDAP_READER),
                 file.path(PresenceKeys.LDAP_PASSWORD),
-                file.path(PresenceKeys.LDAP_CA));
+                file.path(PresenceKeys.LDAP_CA),
+                file.optionalNumber(PresenceKeys.LDAP_SYNC).map(Duration::ofMinutes));
     }
 }

@@ -9,14 +9,23 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The tables of users and mail, and those of ejabberd. */
 public final class PresenceTables {
 
     /** The presence service's own. */
     public static final Schema SCHEMA =
-            new Schema(PresenceTables.class, "understudy_presence_version", 3);
+            new Schema(PresenceTables.class, "understudy_presence_version", 3)
+                    .extendedBy("presence_account");
+
+    /** Each member's presence goes to all others, so the work grows with the square of this. */
+    public static final int MAX_GROUP_MEMBERS = 300;
+
+    public static final int MAX_USERS = 100_000;
 
     private static final long LOCK = 0x1dea_aab1L;
     private static final int TIDIED_AT_ONCE = 20_000;
@@ -100,6 +109,31 @@ public final class PresenceTables {
                         + " ORDER BY timestamp LIMIT ?))",
                 retention.toSeconds(),
                 TIDIED_AT_ONCE);
+    }
+
+    /** Returns those of these users who have contacts, messages or other data. */
+    public static List<String> withData(Connection connection, Collection<String> names)
+            throws SQLException {
+        if (BoundSql.number(connection, "SELECT count(to_regclass('rosterusers'))") == 0) {
+            return List.of();
+        }
+        String inTables =
+                Stream.concat(
+                                Stream.of("rosterusers"),
+                                USER_TABLES.stream().filter(table -> !table.equals("vcard_search")))
+                        .map(
+                                table ->
+                                        " OR EXISTS (SELECT FROM "
+                                                + table
+                                                + " WHERE username = wanted OFFSET 0)")
+                        .collect(Collectors.joining());
+        return BoundSql.all(
+                connection,
+                "SELECT wanted FROM unnest(?) wanted WHERE EXISTS (SELECT FROM understudy_presence_mail WHERE recipient = wanted OFFSET 0)"
+                        + " OR wanted IN (SELECT split_part(host, '@', 1) FROM pubsub_node)"
+                        + inTables,
+                row -> row.getString(1),
+                names);
     }
 
     /**

@@ -22,7 +22,8 @@ public record PresenceState(
         long waiting,
         List<UserHome> homes,
         List<PresenceServer> servers,
-        List<PresenceGroup> groups) {
+        List<PresenceGroup> groups,
+        String webClient) {
 
     public PresenceState {
         groups = groups == null ? List.of() : List.copyOf(groups);

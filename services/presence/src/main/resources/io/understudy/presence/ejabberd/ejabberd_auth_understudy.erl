@@ -3,7 +3,7 @@
 -behaviour(ejabberd_auth).
 
 -export([start/1, stop/1, plain_password_required/1, store_type/1, use_cache/1, get_password/2]).
--export([account/1]).
+-export([account/1, is_disabled/0]).
 
 -include("scram.hrl").
 
@@ -43,10 +43,18 @@ account(User) ->
             {Home, <<>>}
     end.
 
+%% Returns whether the user whose password this process has just checked must not log in.
+-spec is_disabled() -> boolean().
+is_disabled() -> get(understudy_disabled) == <<"1">>.
+
 read(User) ->
+    erase(understudy_disabled),
     case understudy_sql:rows(["SELECT home, scram, (SELECT count(*) FROM understudy_presence_removal r"
-                              " WHERE r.name = u.name) FROM understudy_presence_user u WHERE name = ",
+                              " WHERE r.name = u.name), (disabled OR suspended)::int"
+                              " FROM understudy_presence_user u WHERE name = ",
                               understudy_sql:text(User)]) of
-        [[Home, Scram, Removals]] -> {Home, Scram, Removals /= <<"0">>};
+        [[Home, Scram, Removals, Disabled]] ->
+            put(understudy_disabled, Disabled),
+            {Home, Scram, Removals /= <<"0">>};
         [] -> none
     end.

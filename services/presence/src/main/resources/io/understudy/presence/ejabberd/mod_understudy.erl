@@ -25,7 +25,8 @@ start(Host, _Options) ->
 stop(_Host) -> ok.
 
 depends(_Host, _Options) ->
-    [{Module, hard} || Module <- [mod_roster, mod_stream_mgmt, mod_privacy, mod_muc, mod_push]].
+    [{Module, hard} || Module <- [mod_roster, mod_stream_mgmt, mod_privacy, mod_muc, mod_push,
+                                  mod_vcard]].
 
 mod_options(_Host) -> [].
 

@@ -132,13 +132,16 @@ revise(Known) ->
         {ok, Revision} when Revision /= Known ->
             Sessions = ets:tab2list(?MODULE),
             Users = understudy_sql:texts(lists:usort([One#here.user || One <- Sessions])),
-            case understudy_sql:once(["SELECT name, home, scram FROM understudy_presence_user"
+            case understudy_sql:once(["SELECT name, home, CASE WHEN disabled OR suspended THEN 'disabled'"
+                                      " ELSE scram END FROM understudy_presence_user"
                                       " JOIN unnest(", Users, ") name USING (name)"]) of
                 {ok, Rows} ->
                     Accounts = maps:from_list([{Name, {Home, Scram}} || [Name, Home, Scram] <- Rows]),
                     [follow(One, maps:get(One#here.user, Accounts, none)) || One <- Sessions],
                     mod_roster_understudy:forget(),
-                    revise(Revision);
+                    mod_privacy_understudy:forget(),
+                    ets_cache:clear(vcard_cache),
+                    revise(case mod_shared_roster_understudy:reload() of true -> Revision; false -> Known end);
                 _ -> revise(Known)
             end;
         _ -> revise(Known)

@@ -3,7 +3,7 @@
 -module(understudy_link).
 
 -export([start/0, linked/1, is_complete/0, changed/2, wake/1, wake_after_changes/1, notify_room/2,
-         lost/1, key/3]).
+         lost/1, key/3, on_send/1]).
 
 -include("xmpp.hrl").
 -include("ejabberd_sm.hrl").
@@ -12,11 +12,13 @@
 -define(CONFIRM_MILLIS, 500).
 -define(DIAL_MILLIS, 500).
 -define(REPEAT_MILLIS, 1000).
+-define(MAX_DIRECTED, 200).
 
 %% A user who is back within this time is never shown as gone.
 -define(GRACE_MILLIS, 5000).
 
 start() ->
+    mod_understudy:add_hooks(mod_understudy:host(), ?MODULE, [{user_send_packet, on_send, 85}]),
     mod_understudy:keep(?MODULE, fun() ->
         process_flag(priority, high),
         process_flag(message_queue_data, off_heap),
@@ -85,10 +87,9 @@ notify_room(Room, Event) ->
 %% Sessions have ended without a word to their users' contacts.
 lost(Sessions) ->
     [understudy_delivery:wake(User) || #session{us = {User, _}} <- Sessions],
-    Shown = [jid:make(Usr) || #session{usr = Usr, priority = P} <- Sessions, is_integer(P)],
     spawn(fun() ->
         timer:sleep(?GRACE_MILLIS),
-        lists:foreach(fun show_gone/1, Shown)
+        lists:foreach(fun show_gone/1, Sessions)
     end).
 
 %% TLS asks for the key that all nodes have.
@@ -158,18 +159,36 @@ remove(Node) ->
     [?SESSIONS:store(?SESSIONS:key(One), []) || One <- Sessions],
     Sessions.
 
-show_gone(#jid{luser = User, lserver = Host, lresource = Resource} = Jid) ->
-    IsBack = fun() ->
-        lists:keymember(Resource, 2, ejabberd_sm:get_user_present_resources(User, Host))
+%% Publishes with a session whom it has sent directed presence.
+on_send({#presence{type = available, to = #jid{luser = Other, lserver = Host} = To},
+         #{jid := #jid{luser = User, lserver = Host, lresource = Resource}}} = Unchanged)
+  when Other /= <<>>, Other /= User ->
+    Known = directed(?SESSIONS:lookup({User, self()})),
+    lists:member(To, Known) orelse
+        ejabberd_sm:set_user_info(User, Host, Resource, understudy_directed, lists:sublist([To | Known], ?MAX_DIRECTED)),
+    Unchanged;
+on_send(Unchanged) ->
+    Unchanged.
+
+directed(Sessions) ->
+    [To || #session{info = Info} <- Sessions, To <- proplists:get_value(understudy_directed, Info, [])].
+
+show_gone(#session{usr = {User, Host, _} = Address, priority = Priority} = Lost) ->
+    Jid = jid:make(Address),
+    Successors = fun() ->
+        [One || #session{usr = Same, priority = Now} = One <- ?SESSIONS:of_user(User),
+                Same == Address, is_integer(Now) orelse not is_integer(Priority)]
     end,
-    IsBack() orelse understudy_rooms:remove_occupant(Jid),
+    Successors() == [] andalso understudy_rooms:remove_occupant(Jid),
     Contacts = [Contact
-                || not IsBack(),
+                || is_integer(Priority), Successors() == [] orelse directed([Lost]) /= [],
                    #roster_item{jid = Contact, subscription = Kind} <-
                        ejabberd_hooks:run_fold(roster_get, Host, [], [{User, Host}]),
                    Kind == both orelse Kind == from],
-    [ejabberd_router:route(#presence{type = unavailable, from = Jid, to = To})
-     || not IsBack(), To <- [jid:remove_resource(Jid) | Contacts]].
+    Back = Successors(),
+    Others = [To || To <- directed([Lost]) -- directed(Back), not lists:member(jid:remove_resource(To), Contacts)],
+    Subscribers = [To || Back == [], is_integer(Priority), To <- [jid:remove_resource(Jid) | Contacts]],
+    [ejabberd_router:route(#presence{type = unavailable, from = Jid, to = To}) || To <- Others ++ Subscribers].
 
 %% A host that is down keeps its call waiting for seconds, and must not delay the others.
 dial() ->

@@ -1,8 +1,9 @@
+%% Logs and limits failed logins, and refuses disabled users.
 %% Refuses a SASL login whose authorization identity is not the user whose password was checked.
 %% Before 26.07, ejabberd names a PLAIN session after that identity unchecked. SCRAM ignores it.
 -module(understudy_login).
 
--export([start/1, checks_password_of/1]).
+-export([start/1, checks_password_of/1, expire/0]).
 -export([on_receive/3, on_result/3]).
 
 -include("xmpp.hrl").
@@ -10,8 +11,15 @@
 
 -define(SASL2, <<"urn:xmpp:sasl:2">>).
 
+%% Counted for each user and address together, so that neither a stranger nor a colleague behind the
+%% same NAT locks others out, as with mod_fail2ban.
+-define(MAX_FAILURES, 10).
+-define(LOCK_SECONDS, 300).
+-define(MAX_TRACKED, 100000).
+
 -spec start(binary()) -> ok.
 start(Host) ->
+    ets:new(?MODULE, [named_table, public, {heir, whereis(ejabberd_sup), none}]),
     %% There is one SCRAM mechanism, and this hash would cover the bindings that begin_sasl/3 drops.
     ejabberd_config:set_option({disable_sasl_scram_downgrade_protection, Host}, true),
     mod_understudy:add_hooks(Host, ?MODULE, [{c2s_handle_recv, on_receive, 10},
@@ -47,19 +55,37 @@ scram_identities(Base64) ->
     catch error:_NoBase64 -> []
     end.
 
-on_result(State, true, SessionUser) ->
+on_result(#{ip := {Address, _}} = State, Result, SessionUser) ->
     Verified = erase(?MODULE),
     {Profile, Requested} = maps:get(understudy_sasl, State, {?NS_SASL, []}),
-    case lists:all(fun(Name) -> jid:nodeprep(Name) == Verified end, [SessionUser | Requested]) of
-        true -> State;
-        false -> {stop, refuse(State, Profile, Verified)}
-    end;
-on_result(State, _Failure, _User) ->
-    State.
+    Key = {Verified, Address},
+    IsLocked = [] /= [Count || {_, Count, _} <- ets:lookup(?MODULE, Key), Count >= ?MAX_FAILURES],
+    IsOwn = lists:all(fun(Name) -> jid:nodeprep(Name) == Verified end, [SessionUser | Requested]),
+    IsDisabled = ejabberd_auth_understudy:is_disabled(),
+    if Verified == undefined, Result /= true -> State;
+       IsLocked -> {stop, refuse(State, Profile, Key, <<"temporary-auth-failure">>)};
+       Result /= true -> count_failure(Key), State;
+       not IsOwn -> {stop, refuse(State, Profile, Key, <<"invalid-authzid">>)};
+       IsDisabled -> {stop, refuse(State, Profile, Key, <<"account-disabled">>)};
+       true -> ets:delete(?MODULE, Key), State
+    end.
+
+count_failure(Key) ->
+    log(Key, <<"not-authorized">>),
+    (ets:info(?MODULE, size) < ?MAX_TRACKED orelse ets:member(?MODULE, Key)) andalso
+        ets:update_counter(?MODULE, Key, 1, {Key, 0, erlang:monotonic_time(second)}).
+
+-spec expire() -> non_neg_integer().
+expire() ->
+    Oldest = erlang:monotonic_time(second) - ?LOCK_SECONDS,
+    ets:select_delete(?MODULE, [{{'_', '_', '$1'}, [{'<', '$1', Oldest}], [true]}]).
+
+log({User, Address}, Condition) ->
+    ?LOG_WARNING("Failed login of ~ts from ~ts: ~ts", [User, misc:ip_to_list(Address), Condition]).
 
 %% Only the end of the stream keeps ejabberd from completing the login.
-refuse(State, Profile, User) ->
-    ?LOG_WARNING("A login of ~ts is refused: it asks to act as another user", [User]),
-    Reason = #xmlel{name = <<"invalid-authzid">>, attrs = [{<<"xmlns">>, ?NS_SASL}]},
+refuse(State, Profile, Key, Condition) ->
+    log(Key, Condition),
+    Reason = #xmlel{name = Condition, attrs = [{<<"xmlns">>, ?NS_SASL}]},
     Failure = #xmlel{name = <<"failure">>, attrs = [{<<"xmlns">>, Profile}], children = [Reason]},
     xmpp_stream_in:send(xmpp_stream_in:send(State, Failure), xmpp:serr_not_authorized()).

@@ -11,6 +11,7 @@ start() -> mod_understudy:keep(?MODULE, fun() -> loop([], [], false) end).
 loop(Rooms, RosterChanges, WasComplete) ->
     timer:sleep(?INTERVAL_MILLIS),
     understudy_departed:expire(),
+    understudy_login:expire(),
     Now = understudy_link:is_complete(),
     case understudy_homes:has_sessions() of
         true ->
@@ -19,10 +20,7 @@ loop(Rooms, RosterChanges, WasComplete) ->
             WasDown = not (WasComplete andalso Now),
             WasDown andalso mod_privacy_understudy:forget(),
             loop(understudy_room_messages:poll(Rooms),
-                 case WasDown of
-                     true -> understudy_roster_sync:poll(RosterChanges);
-                     false -> RosterChanges
-                 end,
+                 understudy_roster_sync:poll(RosterChanges, WasDown),
                  Now);
         false ->
             loop(Rooms, RosterChanges, Now)

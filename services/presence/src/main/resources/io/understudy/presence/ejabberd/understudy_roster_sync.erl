@@ -2,7 +2,7 @@
 %% servers is down.
 -module(understudy_roster_sync).
 
--export([start/1, record_change/2, poll/1]).
+-export([start/1, record_change/2, poll/2]).
 -export([on_send/3, on_info/2, on_copy/2]).
 
 -include("xmpp.hrl").
@@ -25,12 +25,13 @@ record_change(User, Contact) ->
         [["INSERT INTO understudy_presence_roster_change (name, contact, server) VALUES (",
           text(User), ",", text(jid:encode(Contact)), ",", text(atom_to_binary(node())), ")"]]).
 
-%% Applies the other server's recent changes. Takes and returns those that are applied.
--spec poll([[binary()]]) -> [[binary()]].
-poll(Applied) ->
+%% Applies recent removals of users, and the other servers' changes if their link was down. Takes
+%% and returns those that are applied.
+-spec poll([[binary()]], boolean()) -> [[binary()]].
+poll(Applied, WasDown) ->
     case understudy_sql:once(["SELECT id, name, contact FROM understudy_presence_roster_change"
                               " WHERE created > now() - interval '1 minute' AND server <> ",
-                              text(atom_to_binary(node()))]) of
+                              text(atom_to_binary(node())), [" AND server = ''" || not WasDown]]) of
         {ok, Changes} ->
             New = lists:usort([{User, Contact} || [_, User, Contact] <- Changes -- Applied]),
             New == [] orelse mod_roster_understudy:forget(),
@@ -56,7 +57,20 @@ on_info(#{jid := #jid{luser = User, lserver = Host}} = State, {understudy_roster
                false -> #roster{jid = Key, subscription = remove};
                Found -> Found
            end,
-    {stop, show_request(Item, push(Item, State))};
+    Shown = case mod_shared_roster:get_jid_info({none, none, []}, User, Host, Contact) of
+                {both, _, Groups} -> Item#roster{subscription = both, ask = none, groups = Item#roster.groups ++ Groups};
+                _ -> Item
+            end,
+    {stop, show_request(Shown, push(Shown, State))};
+%% A contact has joined or left one of the user's contact groups.
+on_info(#{jid := #jid{luser = User, lserver = Host} = Jid} = State, {understudy_presence_of, Contact}) ->
+    {Kind, _, _} = ejabberd_hooks:run_fold(roster_get_jid_info, Host, {none, none, []}, [User, Host, Contact]),
+    Sees = Kind == both orelse Kind == to,
+    Sees andalso is_map_key(pres_last, State) andalso
+        ejabberd_router:route(#presence{type = probe, from = Jid, to = Contact}),
+    [ejabberd_router:route(#presence{type = unavailable, from = jid:replace_resource(Contact, Resource), to = Jid})
+     || not Sees, {_, Resource} <- ejabberd_sm:get_user_present_resources(Contact#jid.luser, Host)],
+    {stop, State};
 on_info(State, _Other) ->
     State.
 

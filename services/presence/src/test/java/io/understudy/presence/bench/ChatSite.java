@@ -72,6 +72,9 @@ public final class ChatSite {
                 "presence.domain="
                         + DOMAIN
                         + "\npresence.certificate-file=chat.pem\npresence.key-file=presence.key\n"
+                        + (more.contains("contact-group")
+                                ? ""
+                                : "presence.default-contact-group=none\n")
                         + more);
     }
 

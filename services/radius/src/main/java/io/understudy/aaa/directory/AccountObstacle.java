@@ -5,8 +5,8 @@ import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10ResponseControl;
+import io.understudy.ldap.AccountStatus;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,27 +22,6 @@ public enum AccountObstacle {
     NO_GROUP("the user is in none of the directory's groups that directory.groups names"),
     OLD_PASSWORD("the password has to be changed in the directory"),
     WRONG_PASSWORD("the password is wrong");
-
-    private static final String FLAGS = "userAccountControl";
-    private static final String COMPUTED_FLAGS = "msDS-User-Account-Control-Computed";
-    private static final String END = "accountExpires";
-    private static final String LOCK_OF_389 = "nsAccountLock";
-    private static final String LOCK_OF_OPENLDAP = "pwdAccountLockedTime";
-
-    /** The attributes that {@link #of(Entry, Instant)} looks at. */
-    static final List<String> ATTRIBUTES =
-            List.of(FLAGS, COMPUTED_FLAGS, END, LOCK_OF_389, LOCK_OF_OPENLDAP);
-
-    private static final long DISABLED_FLAG = 0x2;
-    private static final long LOCKED_FLAG = 0x10;
-
-    /** Any other time is a lock that may have run out: only a bind tells. */
-    private static final String FOR_GOOD = "000001010000Z";
-
-    /** Active Directory counts tenths of microseconds from 1601 on; 0 is never. */
-    private static final Instant FIRST_TICK = Instant.parse("1601-01-01T00:00:00Z");
-
-    private static final long TICKS_PER_SECOND = 10_000_000;
 
     /** Active Directory puts the number of Windows's error into the text of a refused bind. */
     private static final Pattern WINDOWS_ERROR = Pattern.compile("\\bdata (\\p{XDigit}+)");
@@ -60,18 +39,13 @@ public enum AccountObstacle {
 
     /** Returns what a user's entry says against them. */
     static Optional<AccountObstacle> of(Entry user, Instant now) {
-        if ((number(user, FLAGS) & DISABLED_FLAG) != 0
-                || "true".equalsIgnoreCase(user.getAttributeValue(LOCK_OF_389))
-                || FOR_GOOD.equals(user.getAttributeValue(LOCK_OF_OPENLDAP))) {
+        if (AccountStatus.isDisabled(user)) {
             return Optional.of(DISABLED);
         }
-        long end = number(user, END);
-        if (end > 0 && !now.isBefore(FIRST_TICK.plusSeconds(end / TICKS_PER_SECOND))) {
+        if (AccountStatus.isExpired(user, now)) {
             return Optional.of(EXPIRED);
         }
-        return (number(user, COMPUTED_FLAGS) & LOCKED_FLAG) != 0
-                ? Optional.of(LOCKED)
-                : Optional.empty();
+        return AccountStatus.isLocked(user) ? Optional.of(LOCKED) : Optional.empty();
     }
 
     /**
@@ -108,10 +82,5 @@ public enum AccountObstacle {
             case "775" -> LOCKED;
             default -> WRONG_PASSWORD;
         };
-    }
-
-    private static long number(Entry user, String attribute) {
-        Long value = user.getAttributeValueAsLong(attribute);
-        return value == null ? 0 : value;
     }
 }

@@ -12,6 +12,7 @@ import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
 import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10RequestControl;
 import io.understudy.aaa.directory.DirectoryPlace.MappedGroup;
+import io.understudy.ldap.AccountStatus;
 import io.understudy.ldap.LdapSession;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ final class DirectoryUserQuery {
     private List<SearchResultEntry> users(List<String> attributes, String name)
             throws LDAPException {
         List<String> wanted = new ArrayList<>(attributes);
-        wanted.addAll(AccountObstacle.ATTRIBUTES);
+        wanted.addAll(AccountStatus.ATTRIBUTES);
         wanted.add("uid");
         wanted.add(ACCOUNT_NAME);
         List<Filter> named =

@@ -49,6 +49,7 @@ final class StopStartCycle {
                                                         .compareTo(SessionMatcher.ROUNDING)
                                                 > 0
                                         && (CAUSE.equals(row.cause)
+                                                || isContinuation(row)
                                                 || (row.seconds >= SHORTEST_SECONDS
                                                         && hasHadStart(row))));
     }
@@ -66,17 +67,12 @@ final class StopStartCycle {
     boolean applies() {
         return event.kind() == SessionEvent.Kind.STOP
                 && (ended.stream().anyMatch(row -> CAUSE.equals(row.cause))
-                        || rows.stream()
-                                .anyMatch(
-                                        next ->
-                                                next.interval == 0
-                                                        && ended.stream()
-                                                                .anyMatch(
-                                                                        row ->
-                                                                                !row.equals(next)
-                                                                                        && follows(
-                                                                                                next.began,
-                                                                                                row))));
+                        || rows.stream().anyMatch(this::isContinuation));
+    }
+
+    private boolean isContinuation(Session next) {
+        return next.interval == 0
+                && ended.stream().anyMatch(row -> !row.equals(next) && follows(next.began, row));
     }
 
     /** Returns the row that a Stop belongs to; empty if its Start is missing. */

@@ -2,6 +2,7 @@ package io.understudy.systemtests.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.understudy.presence.bench.BareStream;
 import io.understudy.presence.bench.ChatSite;
@@ -13,8 +14,11 @@ import io.understudy.systemtests.NodeApi;
 import io.understudy.systemtests.PartServices;
 import io.understudy.systemtests.chat.Conversation;
 import io.understudy.systemtests.chat.ScriptedClient;
+import io.understudy.systemtests.chat.WebChat;
+import io.understudy.web.browser.Browser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,6 +75,55 @@ class ChatIT {
                     converse(lab, enable(lab, settings, List.of("ann", "bob")));
                     return null;
                 });
+    }
+
+    @Test
+    void newUsersFindEachOtherInBrowsersAndChatThroughAPowerLoss(Lab lab, @TempDir Path profiles)
+            throws IOException {
+        assumeTrue(Browser.program().isPresent(), "this host has no Chromium");
+        lab.asClient(
+                () -> {
+                    enable(lab, "presence.default-contact-group=Everyone\n", List.of("ann", "bob"));
+                    try (WebChat ann =
+                                    new WebChat(
+                                            profiles.resolve("a"),
+                                            URI.create("https://" + Lab.VIRTUAL_4 + ":5443/"));
+                            WebChat bob =
+                                    new WebChat(
+                                            profiles.resolve("b"),
+                                            URI.create("https://" + SECOND + ":5443/"))) {
+                        chatInBrowsers(lab, ann, bob);
+                    }
+                    return null;
+                });
+    }
+
+    private static void chatInBrowsers(Lab lab, WebChat ann, WebChat bob) throws IOException {
+        ann.logIn("ann");
+        bob.logIn("bob");
+        ann.open("bob");
+        bob.open("ann");
+        List<String> sent = new ArrayList<>();
+        for (int i = 0; i < 24; i++) {
+            sent.addAll(List.of("你好 " + i, "hello " + i));
+            ann.send("你好 " + i);
+            bob.send("hello " + i);
+            if (i == 3) {
+                lab.cutPower(Layout.ALPHA);
+            }
+            Await.pass(Duration.ofSeconds(1));
+        }
+        for (WebChat user : List.of(ann, bob)) {
+            Await.until(
+                    "all messages are shown",
+                    LIMIT,
+                    () -> user.texts().toString(),
+                    () -> user.texts().containsAll(sent));
+        }
+        for (WebChat user : List.of(ann, bob)) {
+            assertEquals(sent.size(), user.texts().size(), () -> user.texts().toString());
+        }
+        ann.savePictures();
     }
 
     private static void converse(Lab lab, ChatSite site) throws Exception {

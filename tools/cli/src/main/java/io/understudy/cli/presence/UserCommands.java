@@ -12,6 +12,7 @@ import io.understudy.cli.text.Columns;
 import io.understudy.cli.text.TypedPassword;
 import io.understudy.core.timing.RecoveryParameter;
 import io.understudy.core.view.ClusterView;
+import io.understudy.presence.view.PresenceGroup;
 import io.understudy.presence.view.PresenceState;
 import java.net.URI;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -57,12 +59,21 @@ public final class UserCommands extends CommandGroup {
 
     public static CommandLine users(Console console) {
         return CommandGroup.of(
-                new UserCommands(console), "list", "add", "password", "home", "remove");
+                new UserCommands(console),
+                "list",
+                "add",
+                "password",
+                "home",
+                "groups",
+                "disable",
+                "enable",
+                "remove");
     }
 
     /** Returns both groups in one, as they were released. */
     public static CommandLine released(Console console) {
         CommandLine line = new CommandLine(new UserCommands(console));
+        List.of("groups", "disable", "enable").forEach(line.getCommandSpec()::removeSubcommand);
         return line.addSubcommand(
                 line.getCommandSpec().removeSubcommand("failback").setCommandName("send-home"));
     }
@@ -127,7 +138,13 @@ public final class UserCommands extends CommandGroup {
                                 .println(
                                         Columns.fit(name, Math.max(NAME, Columns.width(name)))
                                                 + " "
-                                                + home(one));
+                                                + home(one)
+                                                + (one.path("disabled").asBoolean()
+                                                                || one.path("suspended").asBoolean()
+                                                        ? "  "
+                                                                + console.messages()
+                                                                        .text("users.disabled")
+                                                        : ""));
                     }
                 });
         return ExitCode.DONE;
@@ -174,7 +191,42 @@ public final class UserCommands extends CommandGroup {
         return put(node, "PUT", name, Map.of("home", home));
     }
 
-    private int put(NodeOptions node, String method, String name, Map<String, String> order) {
+    /** Sets a user's contact groups. */
+    @Command
+    int groups(
+            @Mixin NodeOptions node,
+            @Parameters(index = "0", paramLabel = "USER", descriptionKey = "users.USER")
+                    String name,
+            @Parameters(index = "1", paramLabel = "GROUPS", descriptionKey = "users.CONTACT-GROUPS")
+                    String groups) {
+        return save(node, name, Map.of("groups", List.of(groups)));
+    }
+
+    /** Ends a user's sessions and refuses new ones. */
+    @Command
+    int disable(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "USER", descriptionKey = "users.USER") String name) {
+        return save(node, name, Map.of("disabled", true));
+    }
+
+    /** Lets a disabled user log in again. */
+    @Command
+    int enable(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "USER", descriptionKey = "users.USER") String name) {
+        return save(node, name, Map.of("disabled", false));
+    }
+
+    private int save(NodeOptions node, String name, Map<String, ?> request) {
+        node.tell(
+                console,
+                node.client(console).change("PUT", user(name), request),
+                () -> console.say("aaa.saved", name));
+        return ExitCode.DONE;
+    }
+
+    private int put(NodeOptions node, String method, String name, Map<String, ?> order) {
         JsonNode user = node.client(console).change(method, user(name), order);
         node.tell(
                 console,
@@ -278,15 +330,27 @@ public final class UserCommands extends CommandGroup {
         values.put(
                 "http.port",
                 Integer.toString(URI.create(node.entries(console).get(0).url()).getPort()));
-        for (ClusterView.Group group :
-                client.as(client.get("/api/v1/cluster"), ClusterView.class).groups()) {
-            // The first home is in the first group, whose re-login limits apply to all.
-            if (group.instances().stream()
-                    .anyMatch(
-                            one ->
-                                    state.homes().stream()
-                                            .limit(1)
-                                            .anyMatch(home -> home.name().equals(one.name())))) {
+        ClusterView cluster = client.as(client.get("/api/v1/cluster"), ClusterView.class);
+        Optional<String> own =
+                state.groups().stream()
+                        .filter(group -> group.nodes().contains(cluster.node()))
+                        .map(PresenceGroup::name)
+                        .findFirst();
+        for (ClusterView.Group group : cluster.groups()) {
+            if (own.map(group.name()::equals)
+                    .orElseGet(
+                            () ->
+                                    group.instances().stream()
+                                            .anyMatch(
+                                                    one ->
+                                                            state.homes().stream()
+                                                                    .limit(1)
+                                                                    .anyMatch(
+                                                                            home ->
+                                                                                    home.name()
+                                                                                            .equals(
+                                                                                                    one
+                                                                                                            .name()))))) {
                 values.putAll(group.timers());
                 values.put("fallback", group.fallback().toLowerCase(Locale.ROOT));
             }

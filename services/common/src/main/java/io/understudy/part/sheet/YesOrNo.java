@@ -1,8 +1,5 @@
-package io.understudy.ejb.aaa.rule;
+package io.understudy.part.sheet;
 
-import io.understudy.part.sheet.Cells;
-import io.understudy.part.sheet.FieldFault;
-import io.understudy.part.sheet.FieldReader;
 import java.util.Locale;
 import java.util.Set;
 

@@ -1,0 +1,2 @@
+/** The rules for user names, passwords and group names. */
+package io.understudy.presence.name;
