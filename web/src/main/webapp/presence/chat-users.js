@@ -39,8 +39,8 @@ function users() {
     model.total > 0 && small(t("presence.shown", { shown: number(model.found.length), total: number(model.total) })),
     sortable(table(model.found, model.text || model.home ? "presence.none-fits" : "presence.no-users",
       ["presence.name", (one) => [`${one.name}@${model.state.domain}`, small(one.directory && t("presence.directory")),
-        (one.disabled || one.suspended) && mark("warn", t(one.disabled ? "presence.disabled" : "presence.suspended"))]],
-      ["presence.home", home], ["presence.contact-groups", (one) => one.groups.join(", ") || "–"],
+        (one.disabled || one.suspended) && mark("warn", t(one.disabled ? "presence.blocked" : "presence.suspended"))]],
+      ["presence.home", home], ["presence.groups", (one) => one.groups.join(", ") || "–"],
       ["presence.waiting", (one) => number(one.waiting)],
       change && ["presence.do", (one) => deeds(button("presence.change", "change", one.name), button("presence.remove", "remove", one.name))]), order),
     actions(change && button("presence.add", "add", "", "main"), model.next && button("presence.more", "more"), change && button("presence.export", "export")));
@@ -63,8 +63,8 @@ function edit(user) {
     !user && field("ask-name", "presence.name", { required: true, maxlength: 200 }),
     field("ask-password", "presence.password", { type: "password", autocomplete: "new-password" }, user ? "presence.password-stays" : "presence.password-hint"),
     choice("ask-home", "presence.home", [["", unchosen], ...homes()], user?.pinned ? user.home : ""),
-    field("ask-groups", "presence.contact-groups", { value: user?.groups.join(", ") ?? "", maxlength: 700 }, "presence.contact-groups-hint"),
-    user && h("label", { class: "check" }, h("input", { type: "checkbox", id: "ask-disabled", checked: user.disabled }), " ", t("presence.disabled")))],
+    field("ask-groups", "presence.groups", { value: user?.groups.join(", ") ?? "", maxlength: 700 }, "presence.contact-groups-hint"),
+    user && h("label", { class: "check" }, h("input", { type: "checkbox", id: "ask-disabled", checked: user.disabled }), " ", t("presence.blocked")))],
   t("presence.save"), async () => {
     await send(user ? "PUT" : "POST", path(user?.name ?? $("ask-name").value), {
       password: $("ask-password").value || null, home: $("ask-home").value, version: user?.version,

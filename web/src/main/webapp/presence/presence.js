@@ -78,7 +78,7 @@ function highAvailability(group) {
 }
 
 function groups() {
-  return model.state.groups.length > 0 && card("presence.groups",
+  return model.state.groups.length > 0 && card("presence.redundancy-groups",
     table(model.state.groups, "presence.no-servers",
       ["presence.group", (one) => one.name], ["presence.nodes", (one) => one.nodes.join(", ")], ["presence.ha", highAvailability],
       may("configuration.change") && ["presence.do", (one) => one.highAvailability

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Takes mail on loopback as a server does that lets everybody in. */
-final class MailServer implements AutoCloseable {
+public final class MailServer implements AutoCloseable {
 
     private final ServerSocket door = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
     private final List<String> messages = new CopyOnWriteArrayList<>();
@@ -23,14 +23,14 @@ final class MailServer implements AutoCloseable {
     /**
      * @param drips whether it greets for ever, a line each second
      */
-    MailServer(boolean drips) throws IOException {
+    public MailServer(boolean drips) throws IOException {
         this.drips = drips;
         Thread thread = new Thread(this::listen, "mail server");
         thread.setDaemon(true);
         thread.start();
     }
 
-    int port() {
+    public int port() {
         return door.getLocalPort();
     }
 

@@ -2,8 +2,8 @@ package io.understudy.otp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.understudy.os.io.Digests;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,6 +15,8 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The second factor of one user: a TOTP secret and ten recovery codes. The recovery codes are
@@ -101,10 +103,13 @@ public final class OtpToken {
 
     /** Returns a keyed hash of typed text, by which its repetition is recognised. */
     public String fingerprint(String typed) {
-        return HexFormat.of()
-                .formatHex(
-                        Digests.hmacSha256(encode().getBytes(UTF_8))
-                                .doFinal(Totp.normalize(typed).getBytes(UTF_8)));
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(encode().getBytes(UTF_8), mac.getAlgorithm()));
+            return HexFormat.of().formatHex(mac.doFinal(Totp.normalize(typed).getBytes(UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has HmacSHA256", e);
+        }
     }
 
     private String recoveryCode(int index) {

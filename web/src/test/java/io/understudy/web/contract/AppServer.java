@@ -1,6 +1,7 @@
 package io.understudy.web.contract;
 
 import io.understudy.core.testing.Configured;
+import io.understudy.ejb.MailServer;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.testsupport.WaitTimeoutError;
 import io.understudy.web.node.FakeApplications;
@@ -10,6 +11,7 @@ import io.understudy.web.node.FakeSplits;
 import io.understudy.web.node.MemoryAudit;
 import io.understudy.web.node.MemoryRoster;
 import io.understudy.web.node.RememberingNode;
+import io.understudy.web.notice.FakeNotices;
 import io.understudy.web.outside.SiteCertificate;
 import java.io.Closeable;
 import java.io.File;
@@ -41,6 +43,7 @@ final class AppServer implements Closeable {
     private final int port = FreePorts.next();
     private final int httpsPort = FreePorts.next();
     private final Path keyStore;
+    private final MailServer mail = new MailServer(false);
 
     /** Starts it without waiting, so that the services can start meanwhile. */
     AppServer(Path data) throws Exception {
@@ -50,6 +53,8 @@ final class AppServer implements Closeable {
                 .as(WebArchive.class)
                 .addClasses(
                         StandInNode.class,
+                        StandInAlerts.class,
+                        FakeNotices.class,
                         RememberingNode.class,
                         MemoryAudit.class,
                         MemoryRoster.class,
@@ -76,6 +81,7 @@ final class AppServer implements Closeable {
                                 "-XX:+UseSerialGC",
                                 "-Xmx384m",
                                 "-Duser.timezone=UTC",
+                                "-D" + StandInAlerts.MAIL_PORT + "=" + mail.port(),
                                 "-Djava.io.tmpdir=" + Files.createDirectory(data.resolve("tmp")),
                                 "-Dunderstudy.data.directory=" + data,
                                 "-jar",
@@ -147,7 +153,8 @@ final class AppServer implements Closeable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         process.destroyForcibly().onExit().join();
+        mail.close();
     }
 }

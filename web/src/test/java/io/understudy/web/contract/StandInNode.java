@@ -11,8 +11,8 @@ import jakarta.enterprise.inject.Alternative;
 import java.util.Optional;
 
 /**
- * The only test code inside the application: a node that needs no cluster. Accounts and tokens are
- * the real ones; they and the audit records are kept in memory.
+ * A node that needs no cluster. Accounts and tokens are the real ones; they and the audit records
+ * are kept in memory.
  */
 @Alternative
 @Priority(1)
