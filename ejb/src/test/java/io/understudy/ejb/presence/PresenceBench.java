@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -187,7 +188,9 @@ public final class PresenceBench implements AutoCloseable {
         services.put(
                 node,
                 new PresenceService(
-                        PresenceSettings.read(settings, environment, node), System::nanoTime));
+                        PresenceSettings.read(settings, environment, node),
+                        System::nanoTime,
+                        Clock.systemUTC()));
     }
 
     /** Tells a node's service where the database takes changes. */

@@ -1071,6 +1071,58 @@ paths:
                 $ref: "#/components/schemas/UserUsage"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/aaa/usage/renewals:
+    post:
+      tags:
+      - "aaa"
+      operationId: "renewQuotas"
+      summary: "Make all quotas of a user start again at zero"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UserUsage"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/aaa/usage/top-ups:
+    post:
+      tags:
+      - "aaa"
+      operationId: "topUpQuota"
+      summary: "Add time or data to a user's quota for its current period"
+      x-permission: "aaa.users.change"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "Any name, including those that a path cannot hold, such as DOM\\ann"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TopUpRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UserUsage"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/user:
     get:
       tags:
@@ -5029,6 +5081,34 @@ paths:
                 $ref: "#/components/schemas/IssuedLicence"
         default:
           $ref: "#/components/responses/Problem"
+  /api/v1/licences/codes/licences/{licence}/mail:
+    post:
+      tags:
+      - "licences"
+      operationId: "authorisationCodeMail"
+      summary: "Mail a licence file through the server of the first mail destination for alerts"
+      x-permission: "licences.change"
+      parameters:
+      - name: "licence"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LicenceMailRequest"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LicenceMailRequest"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/licences/codes/table:
     get:
       tags:
@@ -8657,9 +8737,12 @@ components:
           type:
           - "string"
           - "null"
+        renewal:
+          type: "boolean"
       required:
       - "id"
       - "quantity"
+      - "renewal"
     AuthorisationCodeRequest:
       type: "object"
       properties:
@@ -8683,6 +8766,10 @@ components:
         note:
           type:
           - "string"
+          - "null"
+        renewal:
+          type:
+          - "boolean"
           - "null"
       required:
       - "quantity"
@@ -9055,9 +9142,31 @@ components:
           anyOf:
           - type: "null"
           - $ref: "#/components/schemas/LicenceFile"
+        unusedCodes:
+          type:
+          - "array"
+          - "null"
+          items:
+            $ref: "#/components/schemas/BroughtFileUnusedCodes"
       required:
       - "accounts"
       - "entitlements"
+    BroughtFileUnusedCodes:
+      type: "object"
+      properties:
+        product:
+          type:
+          - "string"
+          - "null"
+        quantity:
+          type: "integer"
+          format: "int64"
+        count:
+          type: "integer"
+          format: "int64"
+      required:
+      - "quantity"
+      - "count"
     BuiltIn:
       type: "object"
       properties:
@@ -11223,6 +11332,11 @@ components:
           type:
           - "string"
           - "null"
+        coaPort:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
     DeviceReach:
       type: "object"
       properties:
@@ -12727,6 +12841,13 @@ components:
           - "null"
       required:
       - "quantity"
+    LicenceMailRequest:
+      type: "object"
+      properties:
+        to:
+          type:
+          - "string"
+          - "null"
     LicenceServer:
       type: "object"
       properties:
@@ -13391,6 +13512,9 @@ components:
           type:
           - "string"
           - "null"
+        coaPort:
+          type: "integer"
+          format: "int32"
         version:
           type:
           - "string"
@@ -13414,6 +13538,7 @@ components:
       required:
       - "id"
       - "hasSecret"
+      - "coaPort"
     NetworkDevices:
       type: "object"
       properties:
@@ -14278,6 +14403,10 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/PresenceGroup"
+        webClient:
+          type:
+          - "string"
+          - "null"
       required:
       - "port"
       - "linkPort"
@@ -14306,10 +14435,22 @@ components:
           type:
           - "string"
           - "null"
+        groups:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        disabled:
+          type: "boolean"
+        suspended:
+          type: "boolean"
       required:
       - "pinned"
       - "directory"
       - "waiting"
+      - "disabled"
+      - "suspended"
     PresenceUserRequest:
       type: "object"
       properties:
@@ -14324,6 +14465,16 @@ components:
         version:
           type:
           - "string"
+          - "null"
+        groups:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        disabled:
+          type:
+          - "boolean"
           - "null"
     PresenceUsers:
       type: "object"
@@ -14860,6 +15011,10 @@ components:
           type:
           - "string"
           - "null"
+        totp:
+          type:
+          - "string"
+          - "null"
       required:
       - "position"
     RadiusDeviceGroupRequest:
@@ -14899,6 +15054,10 @@ components:
           items:
             type: "string"
         version:
+          type:
+          - "string"
+          - "null"
+        totp:
           type:
           - "string"
           - "null"
@@ -16707,6 +16866,17 @@ components:
           type:
           - "string"
           - "null"
+    TopUpRequest:
+      type: "object"
+      properties:
+        attribute:
+          type:
+          - "string"
+          - "null"
+        amount:
+          type:
+          - "string"
+          - "null"
     TotpEnrolled:
       type: "object"
       properties:
@@ -17259,6 +17429,14 @@ components:
         monthOutput:
           type: "integer"
           format: "int64"
+        account:
+          type:
+          - "string"
+          - "null"
+        renewed:
+          type:
+          - "string"
+          - "null"
       required:
       - "monthSeconds"
       - "monthInput"
@@ -17284,9 +17462,12 @@ components:
         bytes:
           type: "integer"
           format: "int64"
+        online:
+          type: "boolean"
       required:
       - "seconds"
       - "bytes"
+      - "online"
     VoucherBatch:
       type: "object"
       properties:

@@ -160,7 +160,9 @@ final class Installation {
         environment.put("UNDERSTUDY_STATE_FILE", state.toString());
         opened(
                 new PresenceService(
-                        PresenceSettings.read(file, environment, "alpha"), System::nanoTime));
+                        PresenceSettings.read(file, environment, "alpha"),
+                        System::nanoTime,
+                        Clock.systemUTC()));
     }
 
     private Path settings(String service, String... lines) throws IOException {

@@ -152,7 +152,7 @@ final class EjabberdConfiguration {
                     line.formatted(
                             features.webPort().getAsInt(),
                             "ejabberd_http, tls: true, backlog: 1024, protocol_options: [no_sslv3, no_tlsv1, no_tlsv1_1],"
-                                    + " request_handlers: {/ws: understudy_websocket, /upload: understudy_upload, /: mod_http_fileserver}"));
+                                    + " request_handlers: {/ws: understudy_websocket, /upload: understudy_upload, /: understudy_web_client}"));
         }
         if (!features.pushServices().isEmpty()) {
             text.append(line.formatted(features.serverPort(), "ejabberd_s2s_in, " + limits));

@@ -72,6 +72,7 @@ public final class EjabberdFiles {
                     "understudy_streams.erl",
                     "understudy_upload.erl",
                     "understudy_upload_store.erl",
+                    "understudy_web_client.erl",
                     "understudy_websocket.erl");
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(2);
     private static final int SHORTEST_KEY = 32;

@@ -53,7 +53,8 @@ public final class PresenceService implements MonitoredService {
      *
      * @throws IOException if it cannot tell its node where it is
      */
-    public PresenceService(PresenceSettings settings, LongSupplier nanos) throws IOException {
+    public PresenceService(PresenceSettings settings, LongSupplier nanos, Clock clock)
+            throws IOException {
         port = settings.port();
         ToldState told = new ToldState(settings.stateFile());
         ServedHomes served = new ServedHomes(nanos);
@@ -71,7 +72,7 @@ public final class PresenceService implements MonitoredService {
                                                 new WritableCopy(
                                                         () -> told.place(settings.database()),
                                                         PresenceTables.SCHEMA),
-                                                Clock.systemUTC()));
+                                                clock));
         ServiceDescriptor descriptor =
                 new ServiceDescriptor(
                         settings.database(),

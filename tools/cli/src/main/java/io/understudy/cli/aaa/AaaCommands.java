@@ -46,7 +46,7 @@ public final class AaaCommands extends DaemonGroup {
         aaa.addSubcommand(
                 "quotas",
                 CommandGroup.of(
-                        new QuotaCommands(console), "list", "show", "set", "renew", "topUp"));
+                        new QuotaCommands(console), "list", "show", "set", "renew", "top-up"));
         aaa.addSubcommand(
                 "pools",
                 CommandGroup.of(new PoolCommands(console), "list", "leases", "add", "remove"));

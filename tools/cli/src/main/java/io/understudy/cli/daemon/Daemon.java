@@ -51,7 +51,8 @@ public enum Daemon {
                             case PRESENCE ->
                                     new PresenceService(
                                             PresenceSettings.read(config, environment, host),
-                                            System::nanoTime);
+                                            System::nanoTime,
+                                            Clock.systemUTC());
                         });
     }
 }

@@ -24,6 +24,7 @@ public final class LicencesCommand {
                                 "export",
                                 "revoke",
                                 "redeem",
-                                "download"));
+                                "download",
+                                "mail"));
     }
 }
