@@ -21,10 +21,11 @@ public final class ManyRows {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int column = 0; column < rows.get(0).length; column++) {
                 int at = column;
+                // The driver sends a String[] in binary, which saves quoting and parsing.
                 statement.setArray(
                         column + 1,
                         connection.createArrayOf(
-                                "text", rows.stream().map(row -> row[at]).toArray()));
+                                "text", rows.stream().map(row -> row[at]).toArray(String[]::new)));
             }
             statement.executeUpdate();
         }

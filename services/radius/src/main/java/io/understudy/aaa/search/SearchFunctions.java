@@ -6,13 +6,15 @@ import java.sql.SQLException;
 
 /**
  * Installs the faster bodies of {@code understudy_person} and {@code understudy_station}, which run
- * for every row of the login log. Everything is correct without them, only slower.
+ * for every row of the login log, and cheaper indexes for a new log. Everything is correct without
+ * them, only slower.
  */
 public final class SearchFunctions {
 
     /** Separate, because the older node of a rolling upgrade refuses a newer main schema. */
     private static final Schema SCHEMA =
-            new Schema(SearchFunctions.class, "understudy_search_schema", 1);
+            new Schema(SearchFunctions.class, "understudy_search_schema", 1)
+                    .extendedBy("login_index");
 
     private static final String LOCK_NOT_AVAILABLE = "55P03";
 

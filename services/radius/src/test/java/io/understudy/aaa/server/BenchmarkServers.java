@@ -103,7 +103,10 @@ final class BenchmarkServers {
         running.push(ours::kill);
         await("the tables")
                 .atMost(START_LIMIT)
-                .until(() -> number("SELECT count(to_regclass('understudy_search_schema'))") == 1);
+                .until(
+                        () ->
+                                number("SELECT count(to_regclass('understudy_login_index_schema'))")
+                                        == 1);
         BoundSql.change(
                 connection,
                 """

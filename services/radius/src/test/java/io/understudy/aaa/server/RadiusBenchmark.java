@@ -35,7 +35,7 @@ final class RadiusBenchmark {
 
     private enum Load {
         PAP("PAP", 3),
-        MAC("PAP with a MAC address", 1),
+        MAC("PAP with a MAC address", 3),
         PEAP("PEAP", 4);
 
         private final String title;
