@@ -166,6 +166,10 @@ class LicencePagesTest {
             user.sees("#ask", "<b>University</b>");
             user.sees("#ask", "555 0100");
             browser.look("licence-codes-issued");
+            browser.click("#ask p:not(.buttons) > button + button");
+            browser.type("it@example.org");
+            browser.press(Browser.Key.ENTER);
+            user.sees("#ask", "No mail server is configured");
             browser.press(Browser.Key.ESCAPE);
             user.sees("tbody", "<b>University</b>");
             browser.look("licence-codes");

@@ -13,6 +13,7 @@ import io.understudy.presence.bench.ChatSite;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.RememberingNode;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,20 @@ class PresencePagesTest {
 
     private static void shows(Browser browser, String text) {
         browser.until("document.body?.innerText.includes('%s')".formatted(text));
+    }
+
+    private static void addGroup(OpenConsole console) throws Exception {
+        Browser browser = console.browser();
+        browser.click("[data-what=add-group]");
+        for (String text : List.of("branch", "gamma，delta", "10.78.0.103/24")) {
+            browser.type(text);
+            browser.press(Browser.Key.TAB);
+        }
+        browser.look("presence-add-group");
+        browser.click("#ask button.main");
+        PresenceBench.until(
+                "the node has the request",
+                () -> console.server().get("/services").body().contains("10.78.0.103/24"));
     }
 
     /** The test passes the group's change on to the servers, as the node would. */
@@ -67,6 +82,10 @@ class PresencePagesTest {
                             .formatted(ChatSite.PASSWORD));
             browser.press(Browser.Key.ENTER);
             shows(browser, "night.shift@chat.example.org");
+            browser.click("[data-what=change]");
+            browser.value("document.getElementById('ask-groups').value = 'Night，运维'");
+            browser.click("#ask button.main");
+            shows(browser, "Night, 运维");
             browser.look("presence-users");
             String audit = console.server().get("/audit").body();
             assertTrue(
@@ -87,6 +106,7 @@ class PresencePagesTest {
             browser.click("[data-what=dual]");
             shows(browser, "all clients sign in again after a failover");
             turnHighAvailabilityOffAndOn(console, bench);
+            addGroup(console);
             browser.click("[data-what=drain][data-id=beta]");
             browser.click("#ask button.main");
             shows(browser, "Resume");

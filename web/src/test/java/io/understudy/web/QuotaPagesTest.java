@@ -116,6 +116,14 @@ class QuotaPagesTest {
                                             "document.body?.innerText.includes('1.2 GB of 2 GB')")
                                     .asBoolean();
                         });
+        click(browser, "[data-what=top-up]");
+        browser.choose("#ask-quota", "Max-All-Octets");
+        enter(browser, "ask-amount", "1 GB");
+        browser.press(Browser.Key.ENTER);
+        reads(browser, "1.2 GB of 3 GB");
+        click(browser, "[data-what=renew]");
+        click(browser, "#ask[open] button.main");
+        reads(browser, " of 2 GB");
     }
 
     private static void click(Browser browser, String selector) {

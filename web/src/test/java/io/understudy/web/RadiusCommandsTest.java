@@ -87,7 +87,10 @@ class RadiusCommandsTest {
         assertContains(command.run(1, "", "aaa clients remove hall"), "2 clients");
         command.run("aaa clients remove 127.9.0.10");
         command.run(0, "three", "aaa clients secret hall");
+        assertContains(command.run(1, "", "aaa clients set hall --coa-port 70000"), "70000");
+        command.run("aaa clients set hall --coa-port 1700");
         command.run("aaa clients set hall --message-authenticator yes");
+        assertContains(command.run("aaa clients list --json"), "1700");
         assertContains(command.run("aaa clients list hall"), "hall 127.9.0.1 h3c yes");
         assertEquals(
                 Optional.of("three"),

@@ -558,4 +558,24 @@ class PresenceServersTest {
         until("it starts", () -> bench.report(BETA).contains("STARTING"));
         assertFalse(bench.report(BETA).contains("chat.pem"));
     }
+
+    @Test
+    void smackGetsEachMessageOnceThoughEjabberdIsKilledUnderTraffic() throws Exception {
+        bench.add("writer", A);
+        bench.add("reader", A);
+        try (SmackUser writer = new SmackUser(bench.site, "writer", address(A), bench.port);
+                SmackUser reader = new SmackUser(bench.site, "reader", address(A), bench.port)) {
+            List<String> sent = IntStream.range(0, 200).mapToObj(Integer::toString).toList();
+            for (String text : sent) {
+                assertTrue(writer.send("reader", text));
+            }
+            until("delivery is under way", () -> reader.received.size() >= 5);
+            bench.kill(ALPHA);
+            bench.serve(BETA, A);
+            until(
+                    "all are delivered",
+                    () -> reader.received.containsAll(sent) && bench.state().waiting() == 0);
+            assertEquals(sent, reader.received);
+        }
+    }
 }

@@ -92,7 +92,7 @@ class RouterBehindNatIT {
                                         node,
                                         "understudy radius vouchers export "
                                                 + batch
-                                                + " | tail -n 2 | cut -d, -f1")
+                                                + " | tail -n 2 | grep -o 'v[0-9]*-[0-9]*' | uniq")
                                 .lines()
                                 .toList());
         names.add(user);

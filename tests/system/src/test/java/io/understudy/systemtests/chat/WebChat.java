@@ -2,11 +2,13 @@ package io.understudy.systemtests.chat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.presence.bench.ChatSite;
+import io.understudy.systemtests.Await;
 import io.understudy.web.browser.Browser;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A user of the web client, in a browser of their own. */
@@ -34,10 +36,24 @@ public final class WebChat implements AutoCloseable {
                 ".roster-group .open-chat[data-jid='" + contact + "@" + ChatSite.DOMAIN + "']");
     }
 
+    /** Sends a text. While the client reconnects, it refuses with a dialog and keeps the text. */
     public void send(String text) {
         type(INPUT, text);
+        Await.until("the client takes the text", Duration.ofMinutes(2), this::submit);
+    }
+
+    private boolean submit() {
+        String taken = "document.querySelector('" + INPUT + "')?.value === ''";
+        type(INPUT, "");
         browser.press(Browser.Key.ENTER);
-        browser.until("document.querySelector('" + INPUT + "')?.value === ''");
+        browser.until(taken + " || document.querySelector('.modal.show')");
+        if (browser.value(taken).asBoolean()) {
+            return true;
+        }
+        Await.pass(Duration.ofSeconds(8));
+        browser.click(".modal.show [data-bs-dismiss]");
+        browser.until("!document.querySelector('.modal-backdrop')");
+        return false;
     }
 
     /** Returns the texts that the open chat shows. */
