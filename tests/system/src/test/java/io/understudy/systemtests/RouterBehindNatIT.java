@@ -5,6 +5,7 @@ import static io.understudy.systemtests.Layout.ALPHA;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.understudy.systemtests.lab.Lab;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
@@ -69,23 +70,27 @@ class RouterBehindNatIT {
             account("alice", "Start", 0);
 
             // The router takes no request yet, so the second node has to send them again.
-            List<String> before = endAccounts(ALPHA, 1);
+            List<String> before = endAccounts(ALPHA);
             hosts.server(ALPHA).losePower();
             hosts.type(CLIENT, START_LISTENER);
             awaitDisconnected(before);
-            awaitDisconnected(endAccounts(Layout.BETA, 2));
+            awaitDisconnected(endAccounts(Layout.BETA));
             assertFalse(hosts.type(CLIENT, "cat router.log").contains("alice"));
         }
     }
 
     /** Starts three sessions, and takes the right to each away. Returns their users. */
-    private List<String> endAccounts(String node, int batch) {
-        String user = "staff-" + batch;
-        hosts.type(
-                node,
-                "echo 'her password' | understudy radius users add "
-                        + user
-                        + "\nunderstudy radius vouchers create pass --count 2");
+    private List<String> endAccounts(String node) throws IOException {
+        String user = "staff-" + node;
+        hosts.type(node, "echo 'her password' | understudy radius users add " + user);
+        long batch =
+                pair.request(
+                                node,
+                                "POST",
+                                "aaa/voucher-batches",
+                                "{\"plan\": \"pass\", \"count\": 2}")
+                        .path("id")
+                        .asLong();
         List<String> names =
                 new ArrayList<>(
                         hosts.type(

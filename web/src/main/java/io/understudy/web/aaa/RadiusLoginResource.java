@@ -4,6 +4,7 @@ import static io.understudy.web.aaa.AaaParameters.orEmpty;
 import static io.understudy.web.aaa.AaaParameters.pageSize;
 import static io.understudy.web.aaa.AaaParameters.required;
 
+import io.understudy.aaa.policy.VoucherNames;
 import io.understudy.aaa.view.TrialLogin;
 import io.understudy.aaa.view.TrialOutcome;
 import io.understudy.ejb.aaa.activity.LoginDiagnosis;
@@ -85,7 +86,9 @@ public class RadiusLoginResource {
         TrialOutcome outcome = logins.test(body);
         AuditNote.comment(
                 request,
-                body.user() + ": " + (outcome.accepted() ? "accepted" : outcome.reason().text()));
+                VoucherNames.masked(body.user())
+                        + ": "
+                        + (outcome.accepted() ? "accepted" : outcome.reason().text()));
         return outcome;
     }
 }
