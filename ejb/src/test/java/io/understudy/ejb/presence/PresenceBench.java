@@ -19,6 +19,7 @@ import io.understudy.presence.settings.PresenceSettings;
 import io.understudy.presence.view.PresenceServer;
 import io.understudy.presence.view.PresenceState;
 import io.understudy.testsupport.FreePorts;
+import io.understudy.testsupport.WaitTimeoutError;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
@@ -437,9 +438,9 @@ public final class PresenceBench implements AutoCloseable {
     /** Waits until something is so. */
     public static void until(String what, Callable<Boolean> done) throws Exception {
         for (long began = System.nanoTime(); !done.call(); TimeUnit.MILLISECONDS.sleep(50)) {
-            assertTrue(
-                    System.nanoTime() - began < LIMIT.toNanos(),
-                    "not within " + LIMIT + ": " + what);
+            if (System.nanoTime() - began >= LIMIT.toNanos()) {
+                throw new WaitTimeoutError("not within " + LIMIT + ": " + what);
+            }
         }
     }
 

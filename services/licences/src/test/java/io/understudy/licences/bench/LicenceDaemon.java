@@ -1,7 +1,6 @@
 package io.understudy.licences.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,6 +20,7 @@ import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.part.store.SealedSecrets;
 import io.understudy.testsupport.FreePorts;
+import io.understudy.testsupport.WaitTimeoutError;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
@@ -235,7 +235,9 @@ public class LicenceDaemon implements AutoCloseable {
     public static void until(String what, Callable<Boolean> done) throws Exception {
         long end = System.nanoTime() + LIMIT.toNanos();
         while (!done.call()) {
-            assertTrue(System.nanoTime() - end < 0, "not within " + LIMIT + ": " + what);
+            if (System.nanoTime() - end >= 0) {
+                throw new WaitTimeoutError("not within " + LIMIT + ": " + what);
+            }
             TimeUnit.MILLISECONDS.sleep(100);
         }
     }

@@ -165,8 +165,16 @@ class SqlCounterComparisonTest {
                             answer(ImportedSite.ask(imported.policy(), request), user, connection));
                 }
             }
+            // The one intended difference: a volume quota asks for interim updates.
+            theirs.replaceAll(
+                    (user, reply) ->
+                            reply.replace(
+                                    "accept [Mikrotik",
+                                    "accept [Acct-Interim-Interval = 300, Mikrotik"));
             assertEquals(theirs, ours);
-            assertEquals("accept [Mikrotik-Total-Limit = 500000]", ours.get("card-half"));
+            assertEquals(
+                    "accept [Acct-Interim-Interval = 300, Mikrotik-Total-Limit = 500000]",
+                    ours.get("card-half"));
             assertEquals(4, ours.values().stream().filter(one -> one.startsWith("reject")).count());
         }
     }
