@@ -21,7 +21,6 @@ import io.understudy.ejb.licences.pair.IssuedLicence;
 import io.understudy.ejb.licences.pair.PairLicenceService;
 import io.understudy.ejb.management.BeanContainer;
 import io.understudy.json.Json;
-import io.understudy.licences.client.AuthorityTrust;
 import io.understudy.licences.file.LicenceContact;
 import io.understudy.licences.file.LicenceGrant;
 import io.understudy.licences.view.BroughtFile;
@@ -126,7 +125,7 @@ class AuthorisationCodeTest {
     private static JsonNode answer(LicenceBench at, String node) throws Exception {
         URI url = URI.create(at.url(VIRTUAL) + "/v1/activations/" + node + "/NMS");
         return Json.STRICT.readTree(
-                AuthorityTrust.client(at.authority())
+                at.client()
                         .send(
                                 HttpRequest.newBuilder(url).build(),
                                 HttpResponse.BodyHandlers.ofString())

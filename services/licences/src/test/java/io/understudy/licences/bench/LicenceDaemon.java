@@ -29,7 +29,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -43,6 +46,9 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 
 /** A real licence daemon in this process, with its own database and without the application. */
 public class LicenceDaemon implements AutoCloseable {
@@ -204,6 +210,46 @@ public class LicenceDaemon implements AutoCloseable {
         HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
         assertEquals(200, response.statusCode(), response::body);
         return JSON.readTree(response.body());
+    }
+
+    /**
+     * Returns a client that checks the certificate's issuer and name, but not its dates: the daemon
+     * renews it by {@link #clock}, which a test may have set years ahead.
+     */
+    public final HttpClient client() throws Exception {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(
+                null,
+                new TrustManager[] {new IssuedBy(AuthorityTrust.certificate(authority()))},
+                null);
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(tls)
+                .connectTimeout(LIMIT)
+                .build();
+    }
+
+    private record IssuedBy(X509Certificate authority) implements X509TrustManager {
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type)
+                throws CertificateException {
+            try {
+                chain[0].verify(authority.getPublicKey());
+            } catch (GeneralSecurityException e) {
+                throw new CertificateException(e);
+            }
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type)
+                throws CertificateException {
+            throw new CertificateException("only for servers");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[] {authority};
+        }
     }
 
     /** Returns whether the products' port answers with a certificate for a name. */
