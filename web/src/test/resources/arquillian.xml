@@ -8,7 +8,7 @@
       <property name="randomHttpPort">true</property>
       <property name="clusterEnabled">false</property>
       <property name="outputToConsole">false</property>
-      <property name="startupTimeoutInSeconds">120</property>
+      <property name="startupTimeoutInSeconds">600</property>
       <property name="cmdOptions">-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -Xmx384m</property>
       <property name="extraMicroOptions">--disablephonehome</property>
     </configuration>

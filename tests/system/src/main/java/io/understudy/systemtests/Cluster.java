@@ -277,8 +277,9 @@ public final class Cluster implements AutoCloseable {
     /** Returns the node that serves; fails if none does. */
     public String active() {
         return Await.value(
-                "a node serves; " + describe(),
-                Duration.ofSeconds(10),
+                "a node serves",
+                SETTLE,
+                this::describe,
                 () ->
                         Layout.NODES.stream()
                                 .filter(
