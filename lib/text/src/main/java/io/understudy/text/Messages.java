@@ -132,11 +132,27 @@ public final class Messages {
                 "operation",
                 (name, value) ->
                         textOr("action." + value, textOr("copy-kind." + value, value.toString())));
+        // Events store these two in English.
+        values.computeIfPresent("by", (name, by) -> caller(by.toString()));
+        values.computeIfPresent("operation", (name, value) -> operation(value.toString()));
         // A sentence that ends with what was left empty ends before it.
         String said = UNSAID.matcher(text("event." + code, values)).replaceFirst("");
         // Events of earlier releases name no version.
         String change = details.containsKey("version") ? "after-change-of" : "after-change";
         return details.containsKey("changer") ? said + " " + text(change, values) : said;
+    }
+
+    /** Translates an operation such as {@code start web}. */
+    private String operation(String english) {
+        String verb = english.split(" ", 2)[0];
+        return textOr("verb." + verb, verb) + english.substring(verb.length());
+    }
+
+    private String caller(String english) {
+        String[] parts = english.split(" from ", 2);
+        return parts.length == 1
+                ? english
+                : text("caller", Map.of("name", parts[0], "address", parts[1]));
     }
 
     private String textOr(String key, String fallback) {

@@ -13,12 +13,18 @@ final class Aftermath {
 
     private static final long OUTAGE_SHOWN_MILLIS = TimeUnit.HOURS.toMillis(1);
 
+    /** This node may notice a failure only after the move that it caused has begun. */
+    private static final long NOTICED_MILLIS = 10_000;
+
     private Aftermath() {}
 
     /** Returns the key of a more exact cause of the last move than the ledger's reason. */
     static Optional<String> cause(Observed o) {
         if (movedForDatabase(o)) {
             return database(o).map(name -> "why.database-failed");
+        }
+        if (failedService(o).isPresent()) {
+            return Optional.of("why.service-moved");
         }
         Long hung = o.age(Observed.HUNG + o.other());
         Long moved = o.age("FAILOVER_ACTIVE");
@@ -28,6 +34,31 @@ final class Aftermath {
                         && moved != null
                         && Math.abs(moved - hung) < RESTART_MILLIS;
         return afterHang ? Optional.of("why.node-hung") : Optional.empty();
+    }
+
+    /** Returns the service that caused the last move, if only one had failed before it. */
+    static Optional<String> failedService(Observed o) {
+        List<String> names =
+                o.instance().services().stream()
+                        .filter(
+                                s ->
+                                        !s.node().equals(o.instance().assigned())
+                                                && !s.name().contains(":"))
+                        .filter(s -> s.critical() || o.traits().onBoth().contains(s.name()))
+                        .filter(s -> ServiceHealth.isDown(s) || s.endings() > 0)
+                        .map(ClusterView.Service::name)
+                        .filter(name -> !failedAfterMove(o, name))
+                        .toList();
+        boolean forService = String.valueOf(o.instance().reason()).contains("CRITICAL_SERVICE");
+        return forService && names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
+    }
+
+    private static boolean failedAfterMove(Observed o, String service) {
+        Long failed =
+                o.ages()
+                        .getOrDefault(
+                                Observed.FAILING + service, o.age(Observed.RECOVERED + service));
+        return failed != null && failed + NOTICED_MILLIS < o.ages().getOrDefault("TAKING_OVER", 0L);
     }
 
     /** Whether the replica has not been in sync since its database failed and caused a move. */

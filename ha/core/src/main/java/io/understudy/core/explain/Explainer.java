@@ -99,6 +99,7 @@ public final class Explainer {
             reasons.add("NOT_IN_SYNC");
         }
         boolean lacks = behind || !own.lossless() && !own.serves();
+        ClusterView.Takeover estimate = own.serves() ? null : instance.takeover();
         PromotableView whole =
                 new PromotableView(
                         own.instance(),
@@ -106,8 +107,12 @@ public final class Explainer {
                         own.serves(),
                         reasons.isEmpty(),
                         Causes.first(reasons),
-                        own.expectedOutageMillis(),
-                        own.longestOutageMillis(),
+                        estimate == null
+                                ? own.expectedOutageMillis()
+                                : Long.valueOf(estimate.expectedMillis()),
+                        estimate == null
+                                ? own.longestOutageMillis()
+                                : Long.valueOf(estimate.longestMillis()),
                         own.lossless() && !behind,
                         lacks ? Takeovers.lag(instance.active(), instance.databases()) : null,
                         lacks ? unprotected : null);

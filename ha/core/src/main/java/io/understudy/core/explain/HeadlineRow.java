@@ -32,7 +32,7 @@ final class HeadlineRow {
     private Function<Observed, String> remedy = o -> null;
     private Function<Observed, List<Service>> services = o -> List.of();
     private boolean interruption;
-    private boolean blamesChanges;
+    private Function<Observed, Optional<WhatFailed>> blamed = o -> Optional.empty();
 
     /**
      * @param situation its stable name
@@ -68,7 +68,12 @@ final class HeadlineRow {
      * A change that the failure followed, or its rollback, replaces the next step and the remedy.
      */
     HeadlineRow blamesChanges() {
-        blamesChanges = true;
+        return blamesChanges(o -> trouble.apply(o));
+    }
+
+    /** The same for a failure that is not given as the reason. */
+    HeadlineRow blamesChanges(Function<Observed, Optional<WhatFailed>> failure) {
+        blamed = failure;
         return this;
     }
 
@@ -143,7 +148,9 @@ final class HeadlineRow {
     /** Returns the placeholders for what failed, where, and after which change. */
     Map<String, Object> values(Observed o) {
         Map<String, Object> values = new HashMap<>();
-        trouble.apply(o).ifPresent(failure -> values.putAll(failure.values(o)));
+        blamed.apply(o)
+                .or(() -> trouble.apply(o))
+                .ifPresent(failure -> values.putAll(failure.values(o)));
         change(o).ifPresent(change -> values.putAll(change.values()));
         List<Service> found = services.apply(o);
         if (found.isEmpty()) {
@@ -155,14 +162,13 @@ final class HeadlineRow {
                         .filter(s -> s.name().equals(name))
                         .map(Service::node)
                         .collect(Collectors.joining(", "));
+        values.put("times", String.valueOf(found.get(0).endings()));
         values.putAll(Map.of("service", name, "at", nodes, "on", found.get(0).node()));
         return values;
     }
 
     private Optional<PartChange> change(Observed o) {
-        return blamesChanges
-                ? trouble.apply(o).flatMap(failure -> ChangeAdvice.about(o, failure))
-                : Optional.empty();
+        return blamed.apply(o).flatMap(failure -> ChangeAdvice.about(o, failure));
     }
 
     boolean holds(Observed o) {
@@ -211,12 +217,10 @@ final class HeadlineRow {
     }
 
     String next(Observed o) {
-        if (isOverdue(o)) {
-            return "next.overdue";
-        }
+
         return change(o)
                 .map(change -> change.rollback() ? "next.rolled-back" : "next.roll-back")
-                .orElseGet(() -> next.apply(o));
+                .orElseGet(() -> isOverdue(o) ? "next.overdue" : next.apply(o));
     }
 
     String remedy(Observed o) {

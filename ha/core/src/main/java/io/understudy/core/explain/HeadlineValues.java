@@ -56,6 +56,7 @@ final class HeadlineValues {
                         : o.view().redundancyProblem().asClause());
         o.unsteady().ifPresent(s -> values.put("service", s.name()));
         values.putAll(LostMember.secondVoter(o));
+        Aftermath.failedService(o).ifPresent(name -> values.put("failed", name));
         Aftermath.database(o).ifPresent(name -> values.put("database", name));
         Aftermath.minutesSinceOutage(o).ifPresent(minutes -> values.put("minutes", minutes));
         o.unsteady().ifPresent(s -> values.put("times", String.valueOf(o.endings(s.name()))));

@@ -72,6 +72,8 @@ public final class Headlines {
                             .next("next.crash-loop"),
                     new HeadlineRow("moving", BUSY, Headlines::isMoving)
                             .interruption()
+                            .what(o -> coldOr(o, "what.moving"))
+                            .blamesChanges(WhatFailed::latest)
                             .since(Observed.UNSERVED)
                             .why(Headlines::moving),
                     new HeadlineRow("node-stopped", ALARM, o -> isParked(o) && !holderIsHeard(o))
@@ -128,6 +130,7 @@ public final class Headlines {
                             .since(Observed.UNSERVED, Observed.SILENCE, "LEASE_LOST")
                             .trouble(WhatFailed::of)
                             .why(o -> o.seesNone() ? lost(o) : serverLossOr(o, "why.nobody-serves"))
+                            .blamesChanges(WhatFailed::latest)
                             .next(Headlines::whileNobodyServes)
                             .remedy(o -> o.instance().remedy()),
                     new HeadlineRow("degraded", ALARM, Headlines::isDown)
@@ -145,6 +148,7 @@ public final class Headlines {
                             .blamesChanges()
                             .next(Headlines::whileRestarting),
                     ofServices("service-down", ALARM, ServiceHealth::down)
+                            .what(ServiceHealth::describeDown)
                             .since("SERVICE_ENDED")
                             .blamesChanges()
                             .nextByCause(
@@ -206,6 +210,7 @@ public final class Headlines {
                                                     ? "next.fix-standby-service"
                                                     : "next.fix-standby"),
                     ofServices("service-failed", WARN, ServiceHealth::failed)
+                            .what(ServiceHealth::describeFailed)
                             .since("SERVICE_ENDED")
                             .blamesChanges()
                             .nextByCause(o -> "next.fix-retried-service"),
@@ -537,7 +542,7 @@ public final class Headlines {
     private static String restartOr(Observed o, String key) {
         return missingNode(o)
                 .filter(node -> node.isStuck() || node.isRestarted())
-                .map(node -> node.isStuck() ? "next.restart-member" : "next.back-after-restart")
+                .map(node -> node.isStuck() ? node.wayBack() : "next.back-after-restart")
                 .orElse(key);
     }
 

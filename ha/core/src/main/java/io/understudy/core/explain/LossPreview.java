@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -182,10 +184,17 @@ public final class LossPreview {
         List<Loss> losses = losses(view, group, instance);
         String lease = group.timers().getOrDefault("lease", "-");
         for (Loss loss : losses) {
-            String time = loss.outcome() == Outcome.TAKEN_OVER ? longest(instance) : lease;
-            String key = "preview." + loss.outcome();
             sentences.add(
-                    Sentences.of(key, "lost", loss.lost(), "node", loss.node(), "time", time));
+                    loss.outcome() == Outcome.TAKEN_OVER
+                            ? takenOver(loss, instance.takeover())
+                            : Sentences.of(
+                                    "preview." + loss.outcome(),
+                                    "lost",
+                                    loss.lost(),
+                                    "node",
+                                    loss.node(),
+                                    "time",
+                                    lease));
         }
         if (view.casting() == null
                 && !losses.isEmpty()
@@ -206,9 +215,20 @@ public final class LossPreview {
         return view.redundant() && !arbiterLost ? List.of() : sentences(view, group, instance);
     }
 
-    private static String longest(ClusterView.Instance instance) {
-        return instance.takeover() == null
-                ? "-"
-                : Sentences.span(Duration.ofMillis(instance.takeover().longestMillis()));
+    private static Sentence takenOver(Loss loss, ClusterView.Takeover estimate) {
+        Map<String, Object> values =
+                Sentences.named("lost", loss.lost(), "node", loss.node(), "time", "-");
+        if (estimate != null) {
+            values.put("time", span(estimate.longestMillis()));
+            if (Objects.requireNonNullElse(estimate.measuredMoves(), 0) > 0) {
+                values.put("usual", span(estimate.expectedMillis()));
+                return Sentences.of("preview.TAKEN_OVER_MEASURED", values);
+            }
+        }
+        return Sentences.of("preview.TAKEN_OVER", values);
+    }
+
+    private static String span(long millis) {
+        return Sentences.span(Duration.ofMillis(millis));
     }
 }

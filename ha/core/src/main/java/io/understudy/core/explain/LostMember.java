@@ -10,6 +10,9 @@ import java.util.Optional;
  */
 record LostMember(ClusterView.Member member) {
 
+    /** The port of a killed process stays open until the kernel has ended it, as if it hung. */
+    private static final long ENDING_MILLIS = 10_000;
+
     /** Returns the node of the pair that is not heard; else another voter, if one is not. */
     static Optional<LostMember> in(Observed o) {
         return o.member(o.served() ? o.other() : o.unheard().orElse(o.other()))
@@ -56,6 +59,12 @@ record LostMember(ClusterView.Member member) {
 
     /** Returns the key of the sentence that says how it was lost. */
     String how() {
+        if (!member.removed()
+                && "HANGING".equals(member.loss())
+                && member.sinceMillis() != null
+                && member.sinceMillis() < ENDING_MILLIS) {
+            return "loss.UNRESPONSIVE";
+        }
         return member.removed()
                 ? "loss.REMOVED"
                 : "loss." + Optional.ofNullable(member.loss()).orElse(member.contact());
@@ -66,6 +75,7 @@ record LostMember(ClusterView.Member member) {
         return switch (how()) {
             case "loss.RESTARTING", "loss.HUNG" -> "next.restarted";
             case "loss.LATE", "loss.HANGING" -> "next.restart-member";
+            case "loss.UNRESPONSIVE" -> "next.wait";
             case "loss.REMOVED" -> "next.replace-member";
             case "loss.SILENT" -> "next.look-at-host";
             default -> "next.start-member";

@@ -176,16 +176,28 @@ public record Observed(
     }
 
     /**
-     * The critical service that fails again and again, if any: wherever it has been moved to
+     * The service that fails its clients again and again, if any: wherever it has been moved to
      * meanwhile, once it has failed there too.
      */
     Optional<ClusterView.Service> unsteady() {
         return instance.services().stream()
-                .filter(s -> s.critical() && s.endings() > 0)
+                .filter(s -> s.critical() ? s.endings() > 0 : runsAgain(s))
                 .filter(s -> !served() || s.node().equals(instance.active()))
                 .filter(s -> endings(s.name()) >= UNSTEADY)
                 .filter(s -> !ages.containsKey(RECOVERED + s.name()))
                 .findFirst();
+    }
+
+    /** While a service of both nodes is down, its own situations have the better advice. */
+    private boolean runsAgain(ClusterView.Service s) {
+        return served()
+                && traits.onBoth().contains(s.name())
+                && "RUNNING".equals(s.condition())
+                && repeats(s);
+    }
+
+    static boolean repeats(ClusterView.Service s) {
+        return s.endings() >= UNSTEADY;
     }
 
     /** How often a service failed of late, on both nodes together. */

@@ -30,6 +30,22 @@ final class ServiceHealth {
         return where(o, s -> onActive(o, s) && runsOnBoth(o, s) && isDown(s));
     }
 
+    /** Returns the key of the sentence about the first service that is {@link #down}. */
+    static String describeDown(Observed o) {
+        Service first = down(o).get(0);
+        return "what.service-down"
+                + (Observed.repeats(first) ? "-again" : "")
+                + (worksOnStandby(o, first) ? "-here" : "");
+    }
+
+    /** Returns the key of the sentence about the first {@link #failed} service. */
+    static String describeFailed(Observed o) {
+        Service first = failed(o).get(0);
+        return !onActive(o, first) && Aftermath.failedService(o).equals(Optional.of(first.name()))
+                ? "what.service-moved"
+                : "what.service-failed";
+    }
+
     /** Services that clients depend on, and that have not answered since they were started. */
     static List<Service> starting(Observed o) {
         return where(o, s -> clientsDependOn(o, s) && is(s, "STARTING"));

@@ -1,13 +1,18 @@
 package io.understudy.core.explain;
 
+import io.understudy.core.move.MovePhase;
 import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
+import io.understudy.core.view.MoveView;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
-/** What a takeover would cost, by the arithmetic of docs/internals/outage-model.md. */
+/** Estimates a takeover from the latest moves, or else from docs/internals/outage-model.md. */
 public final class Takeovers {
+
+    private static final int MOVES = 5;
 
     private Takeovers() {}
 
@@ -18,14 +23,61 @@ public final class Takeovers {
      * @param lossless whether the standby's copy holds everything acknowledged, or there is none
      * @param active the name of the node that serves, null if none does
      * @param databases as observed on both nodes
+     * @param moves newest first
      */
     public static ClusterView.Takeover of(
-            Timers timers, boolean lossless, String active, List<ClusterView.Database> databases) {
+            Timers timers,
+            boolean lossless,
+            String active,
+            List<ClusterView.Database> databases,
+            List<MoveView> moves) {
+        Long loss = lossless ? null : lag(active, databases);
+        List<MoveView> latest = moves.stream().filter(MoveView::succeeded).limit(MOVES).toList();
+        if (latest.isEmpty()) {
+            return new ClusterView.Takeover(
+                    expectedMillis(timers), longestMillis(timers), lossless, loss, 0);
+        }
+        long[] downtimes = latest.stream().mapToLong(Takeovers::downtime).sorted().toArray();
+        long start =
+                latest.stream()
+                        .mapToLong(
+                                move ->
+                                        downtime(move)
+                                                - took(move, MovePhase.DETECT, MovePhase.FENCE))
+                        .max()
+                        .orElseThrow();
         return new ClusterView.Takeover(
-                expectedMillis(timers),
-                longestMillis(timers),
+                downtimes[downtimes.length / 2],
+                Math.max(downtimes[downtimes.length - 1], longestMillis(timers) + start),
                 lossless,
-                lossless ? null : lag(active, databases));
+                loss,
+                latest.size());
+    }
+
+    /**
+     * Leaves out the decision: clients are still served then, or it waits for an operator or for
+     * quorum.
+     */
+    private static long downtime(MoveView move) {
+        long served =
+                phases(move, MovePhase.START)
+                        .mapToLong(MoveView.Phase::endMillis)
+                        .findFirst()
+                        .orElse(move.totalMillis());
+        return Math.max(0, served - took(move, MovePhase.DECIDE));
+    }
+
+    private static long took(MoveView move, MovePhase... wanted) {
+        return phases(move, wanted).mapToLong(MoveView.Phase::millis).sum();
+    }
+
+    private static Stream<MoveView.Phase> phases(MoveView move, MovePhase... wanted) {
+        return move.phases().stream()
+                .filter(
+                        phase ->
+                                phase.millis() != null
+                                        && List.of(wanted)
+                                                .contains(MovePhase.valueOf(phase.phase())));
     }
 
     /** How long writes stand still if the active's processes die while its host answers. */

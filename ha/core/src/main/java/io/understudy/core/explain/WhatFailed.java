@@ -23,6 +23,17 @@ record WhatFailed(Optional<String> service, String node, Phrase text) {
         return on(o, o.instance().active()).or(() -> find(all(o)));
     }
 
+    /**
+     * Returns the failure of a critical service that has not recovered, also between two starts.
+     */
+    static Optional<WhatFailed> latest(Observed o) {
+        return o.instance().services().stream()
+                .filter(s -> s.critical() && o.age(Observed.FAILING + s.name()) != null)
+                .filter(s -> ServiceHealth.isDown(s) || s.endings() > 0)
+                .findFirst()
+                .map(s -> ServiceHealth.isDown(s) ? now(s) : last(s));
+    }
+
     /** Returns the failure on {@code node}, if there is one. */
     static Optional<WhatFailed> on(Observed o, String node) {
         return find(all(o).filter(f -> f.node().equals(node)));

@@ -349,12 +349,20 @@ public record ClusterView(
     public record Waiting(String node, String part, String name, String command) {}
 
     /**
-     * What a takeover by the promotable node would cost: how long writes stand still if the active
-     * node's processes die while its host answers, at the longest if that host is lost, whether
-     * nothing acknowledged would be lost, else how many bytes of log, where that is known.
+     * What a takeover by the promotable node would cost.
+     *
+     * @param expectedMillis the usual downtime
+     * @param longestMillis the downtime at the longest, which is if the active host is lost
+     * @param lossBytes the log that would be lost, where that is known
+     * @param measuredMoves how many moves the times are based on. With 0 they follow from the
+     *     timers, and lack the start of the services. Null from earlier releases.
      */
     public record Takeover(
-            long expectedMillis, long longestMillis, boolean lossless, Long lossBytes) {}
+            long expectedMillis,
+            long longestMillis,
+            boolean lossless,
+            Long lossBytes,
+            Integer measuredMoves) {}
 
     /** A hold for maintenance: who, why, since and until when (ISO 8601), and what is left. */
     public record Hold(String by, String reason, String since, String until, long leftMillis) {}

@@ -174,7 +174,7 @@ class HeadlineAccuracyTest {
 
     private static Seen hangingAlpha(String loss, long millis) {
         Seen seen = Seen.nobody().from("beta").lost("alpha", "SILENT").how("alpha", loss);
-        return seen.because("ON_ADMIN_REQUEST").unservedFor(millis);
+        return seen.because("ON_ADMIN_REQUEST").unservedFor(millis).silentFor(millis);
     }
 
     @Test
@@ -184,7 +184,7 @@ class HeadlineAccuracyTest {
         Headline waiting =
                 hangingAlpha("HANGING", 900).headline(previousMove, silent("alpha"), part(beta));
         assertIs("BUSY", "holder-silent", waiting);
-        assertEquals("loss.HANGING", waiting.why().key());
+        assertEquals("loss.UNRESPONSIVE", waiting.why().key());
         assertEquals(900L, waiting.sinceMillis());
         beta.contact(Contact.GONE);
         Headline taking =
@@ -209,7 +209,7 @@ class HeadlineAccuracyTest {
     })
     void withAStaleStandbyOnlyANodeThatHasEndedIsToBeStarted(String loss, String why, String next) {
         NodePart beta = part(betaWatching(ALPHA).contact(Contact.SILENT));
-        Headline headline = hangingAlpha(loss, 900).headline(NO_AGES, silent("alpha"), beta);
+        Headline headline = hangingAlpha(loss, 12_000).headline(NO_AGES, silent("alpha"), beta);
         assertIs("ALARM", "stale-copy", headline);
         assertEquals(why, headline.why().key());
         assertEquals(next, headline.next().key());

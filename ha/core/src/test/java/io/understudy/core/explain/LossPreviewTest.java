@@ -72,7 +72,7 @@ class LossPreviewTest {
                 List.of(),
                 List.of(),
                 databases,
-                new ClusterView.Takeover(700, 3_500, true, null),
+                new ClusterView.Takeover(700, 3_500, true, null, 0),
                 null,
                 withoutStandby,
                 List.of(),
@@ -150,7 +150,9 @@ class LossPreviewTest {
         assertEquals(Outcome.TAKEN_OVER, after("alpha"));
         List<Sentence> said = LossPreview.sentences(view(), group(), instance());
         assertEquals("If witness fails now, alpha stays active.", said.get(2).text());
-        assertEquals("If alpha fails now, beta takes over within 3.5 s.", said.get(0).text());
+        assertEquals(
+                "If alpha fails now, beta takes over within 3.5 s. The start of the services adds to that.",
+                said.get(0).text());
         assertEquals("preview.SECOND", said.get(3).key());
     }
 

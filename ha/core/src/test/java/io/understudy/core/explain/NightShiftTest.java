@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.understudy.core.config.change.Change;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Event;
@@ -557,5 +558,103 @@ class NightShiftTest {
                 assertFalse(INSIDERS_WORD.matcher(said).find(), () -> key + ": " + said);
             }
         }
+    }
+
+    @Test
+    void aProcessThatHasJustFallenSilentIsNotCalledHung() {
+        Headline headline =
+                Seen.serving("alpha")
+                        .lost("beta", "SILENT")
+                        .how("beta", "HANGING")
+                        .headline(
+                                NO_AGES,
+                                part(alphaServes().contact(Contact.SILENT)),
+                                silent("beta"));
+        assertEquals(
+                "loss.UNRESPONSIVE next.wait", headline.why().key() + " " + headline.next().key());
+    }
+
+    @Test
+    void aServiceOnBothNodesIsSaidToFailRepeatedlyAndToAnswerOnTheOtherNode() {
+        assertEquals(
+                "Service radius of nms is DOWN: it is not responding on alpha, the active node. It has failed 3 times recently. It still answers at the address of beta.",
+                atHome(
+                                Seen.serving("alpha")
+                                        .radiusKilled("alpha", "DOWN", 3)
+                                        .radius("beta", "RUNNING", null))
+                        .what()
+                        .text());
+        assertEquals(
+                "service-unsteady",
+                atHome(Seen.serving("alpha").radiusKilled("alpha", "RUNNING", 3)).situation());
+        assertEquals(
+                "normal",
+                atHome(Seen.serving("alpha").radiusKilled("alpha", "RUNNING", 2)).situation());
+    }
+
+    private static Headline afterAMoveAMinuteAgo(String condition, long failingMillis) {
+        DrivenPair alpha =
+                DrivenPair.node(ALPHA, true, false).watching(BETA, entry(BETA, false, ALPHA, BETA));
+        return Seen.serving("beta")
+                .because("CRITICAL_SERVICE_DOWN")
+                .radiusKilled("alpha", condition, 4)
+                .headline(
+                        Map.of("TAKING_OVER", 60_000L, Observed.FAILING + "radius", failingMillis),
+                        part(alpha),
+                        part(betaServes()));
+    }
+
+    @Test
+    void aServiceIsNamedAsTheCauseOfAMoveOnlyIfItFailedBeforeIt() {
+        assertEquals(
+                "nms is active on beta; its service radius has failed on alpha. That failure moved the instance.",
+                afterAMoveAMinuteAgo("FAILED", 70_000).what().text());
+        assertEquals(
+                "It was moved because service radius failed on alpha. See its log: understudy service log nms radius --node alpha",
+                afterAMoveAMinuteAgo("RUNNING", 70_000).why().text());
+        assertEquals("what.service-failed", afterAMoveAMinuteAgo("FAILED", 5_000).what().key());
+    }
+
+    @Test
+    void theAdviceToRollBackStaysDuringAMove() {
+        Headline headline =
+                Seen.nobody()
+                        .unservedFor(900)
+                        .endingAgain("web", "alpha", 1, 127)
+                        .changedBy("li.wei", "web", 40)
+                        .headline(Map.of(Observed.FAILING + "web", 9_000L), part(standby()));
+        assertEquals("nms is being started or moved; this takes seconds.", headline.what().text());
+        assertEquals("next.roll-back", headline.next().key());
+    }
+
+    @Test
+    void aDiffOfALongCommandShowsOnlyTheWordsAroundTheChange() {
+        String command =
+                "[java, -Xmx64m, -cp, /opt/desk/lib/desk.jar, org.example.desk.%s, --port, 8080, --verbose]";
+        assertEquals(
+                "~ start: ... /opt/desk/lib/desk.jar, org.example.desk.Main, --port, ... -> ... /opt/desk/lib/desk.jar, org.example.desk.Mian, --port, ...",
+                new Change(
+                                Change.Kind.CHANGED,
+                                "start",
+                                command.formatted("Main"),
+                                command.formatted("Mian"))
+                        .line());
+    }
+
+    @Test
+    void aRequestInChineseHasNoEnglishWords() {
+        String text =
+                Messages.in(Locale.SIMPLIFIED_CHINESE)
+                        .event(
+                                "OPERATOR_REQUEST",
+                                Optional.of("nms"),
+                                Map.of(
+                                        "by",
+                                        "ann from 10.0.0.7",
+                                        "operation",
+                                        "start web",
+                                        "comment",
+                                        ""));
+        assertEquals("ann (10.0.0.7) 请求对 nms 执行 启动服务 web", text);
     }
 }

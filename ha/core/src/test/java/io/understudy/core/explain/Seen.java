@@ -38,6 +38,7 @@ final class Seen {
     private final Map<String, String> losses = new HashMap<>();
     private String advice = "normal";
     private Long unserved;
+    private long silence = 1000;
     private String reason;
     private final List<PartChange> changed = new ArrayList<>();
     private Map<String, String> stoppedBy = Map.of();
@@ -90,6 +91,11 @@ final class Seen {
     /** How a member was lost: a {@link io.understudy.core.peer.Loss}. */
     Seen how(String node, String loss) {
         losses.put(node, loss);
+        return this;
+    }
+
+    Seen silentFor(long millis) {
+        silence = millis;
         return this;
     }
 
@@ -183,6 +189,27 @@ final class Seen {
     Seen radius(String node, String condition, String problem) {
         onBoth.add("radius");
         services.add(service("radius", node, false, null, condition, problem));
+        return this;
+    }
+
+    Seen radiusKilled(String node, String condition, int times) {
+        onBoth.add("radius");
+        Phrase killed = ServiceEnd.said(137);
+        services.add(
+                new ClusterView.Service(
+                        "radius",
+                        node,
+                        false,
+                        condition,
+                        times,
+                        null,
+                        condition.equals("RUNNING") ? null : killed,
+                        "AUTOMATIC",
+                        false,
+                        null,
+                        times,
+                        killed,
+                        null));
         return this;
     }
 
@@ -552,7 +579,7 @@ final class Seen {
                 name.equals("witness") ? "WITNESS" : "PRIMARY",
                 "127.0.0.1",
                 contact,
-                1000L,
+                silence,
                 null,
                 null,
                 votes,

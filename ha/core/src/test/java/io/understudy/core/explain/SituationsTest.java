@@ -448,10 +448,14 @@ class SituationsTest {
 
     @Test
     void a_server_that_hangs_is_restarted_by_hand() {
-        Seen seen = Seen.serving("alpha").lost("beta", "SILENT").how("beta", "HANGING");
+        Seen seen =
+                Seen.serving("alpha")
+                        .lost("beta", "SILENT")
+                        .how("beta", "HANGING")
+                        .silentFor(12_000);
         ExplanationView view =
                 seen.explain(NO_AGES, part(alphaServes().contact(Contact.SILENT)), silent("beta"));
-        check(view, "standby-down", "loss.HANGING", "next.restart-member", 1000L);
+        check(view, "standby-down", "loss.HANGING", "next.restart-member", 12_000L);
     }
 
     @Test

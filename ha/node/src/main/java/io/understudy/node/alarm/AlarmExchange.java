@@ -8,6 +8,7 @@ import io.understudy.core.alarm.AlarmHistory;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.AlarmView.AlarmState;
+import io.understudy.core.view.ClearedAlarm;
 import io.understudy.node.alarm.AlarmRegistry.Report;
 import io.understudy.node.face.Alarms;
 import java.time.Duration;
@@ -83,5 +84,10 @@ public final class AlarmExchange implements Alarms {
         } catch (CompletionException e) {
             LOG.log(System.Logger.Level.INFO, "The next exchange delivers the alarm note", e);
         }
+    }
+
+    @Override
+    public List<ClearedAlarm> cleared() {
+        return registry.cleared();
     }
 }

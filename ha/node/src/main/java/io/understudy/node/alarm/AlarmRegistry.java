@@ -7,12 +7,16 @@ import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.AlarmView.AlarmState;
+import io.understudy.core.view.ClearedAlarm;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
 import io.understudy.node.face.Alarms;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,10 +31,14 @@ public final class AlarmRegistry implements Alarms {
 
     private record Received(List<Fault> faults, long atNanos) {}
 
+    private static final int MAX_CLEARED = 100;
+
     private final Supplier<List<Fault>> ownFaults;
     private final Clock wall;
     private final LongSupplier nanos;
     private final Map<String, Received> peers = new TreeMap<>();
+    private final Deque<ClearedAlarm> cleared = new ArrayDeque<>();
+    private List<AlarmView> open = List.of();
     private AlarmHistory history;
 
     public AlarmRegistry(
@@ -51,7 +59,28 @@ public final class AlarmRegistry implements Alarms {
                                 .toList());
         AlarmList list = new AlarmList(view, situations, faults(), history);
         history = list.history();
-        return list.view();
+        ClusterView complete = list.view();
+        noteCleared(complete);
+        return complete;
+    }
+
+    /** An alarm that recurs as the same incident is open again, and no longer listed as cleared. */
+    private void noteCleared(ClusterView view) {
+        Map<String, String> since = new HashMap<>();
+        view.alarms().forEach(alarm -> since.put(alarm.id(), alarm.since()));
+        cleared.removeIf(one -> one.alarm().since().equals(since.get(one.alarm().id())));
+        open.stream()
+                .filter(alarm -> alarm.hiddenBy() == null && !since.containsKey(alarm.id()))
+                .forEach(alarm -> cleared.addFirst(new ClearedAlarm(alarm, view.time())));
+        while (cleared.size() > MAX_CLEARED) {
+            cleared.removeLast();
+        }
+        open = view.alarms();
+    }
+
+    @Override
+    public synchronized List<ClearedAlarm> cleared() {
+        return List.copyOf(cleared);
     }
 
     /**

@@ -19,14 +19,12 @@ import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 
 /**
  * This node's copy of the availability history. It is separate from the event log, which other
@@ -38,8 +36,6 @@ public final class AvailabilityHistory implements Availability {
     private static final int MAX_ENTRIES = 50_000;
     private static final int MAX_VERIFICATIONS = 20_000;
     private static final int MAX_TEXT = 200;
-    private static final long MINUTE = Duration.ofMinutes(1).toMillis();
-    private static final int LAG_MINUTES = 60;
 
     private final NodeName self;
     private final InstantSource wall;
@@ -107,6 +103,28 @@ public final class AvailabilityHistory implements Availability {
             serviceObserver.observe(key, Kind.UNSERVED, "PARKED", now, 0);
         } else if (state == ClientView.DOWN || restarting) {
             serviceObserver.observe(key, Kind.UNSERVED, "FAILED", now, 0);
+        }
+    }
+
+    /**
+     * Notes a service that runs on both nodes. It is up while either answers. Clients that know
+     * only the virtual address depend on the active node, which is recorded as {@code SERVICE@vip}.
+     */
+    public void serviceOnBoth(
+            InstanceName instance,
+            String service,
+            Optional<NodeName> active,
+            ClientView onActive,
+            List<NodeName> answering) {
+        service(instance, service + "@vip", active, onActive);
+        if (answering.isEmpty()) {
+            service(instance, service, active, onActive);
+        } else {
+            service(
+                    instance,
+                    service,
+                    Optional.of(answering.contains(self) ? self : answering.get(0)),
+                    ClientView.UP);
         }
     }
 
@@ -197,37 +215,23 @@ public final class AvailabilityHistory implements Availability {
         return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...";
     }
 
-    /** Records the highest replication lag, and drops samples that are no longer shown. */
+    /** Records the highest replication lag. */
     public void sampleLag(ClusterView view) {
-        long minute = currentMinute();
+
         view.groups().stream()
                 .flatMap(group -> group.instances().stream())
                 .flatMap(instance -> instance.databases().stream())
                 .map(ClusterView.Database::lagBytes)
                 .filter(Objects::nonNull)
                 .max(Long::compare)
-                .map(bytes -> new HistoryEntry(Kind.LAG, "", "", minute, minute, "", "", bytes))
-                .ifPresent(store::add);
-        store.removeAll(
-                store.select(
-                        e ->
-                                e.kind() == Kind.LAG
-                                        && Math.abs(minute - e.from()) > LAG_MINUTES * MINUTE));
-    }
-
-    private long currentMinute() {
-        return wall.millis() / MINUTE * MINUTE;
+                .ifPresent(hosts::recordLag);
+        // Earlier releases keep their samples here.
+        store.removeAll(store.select(entry -> entry.kind() == Kind.LAG));
     }
 
     @Override
-    public List<LagSample> replicationLag() {
-        Map<Long, Long> bytes = new HashMap<>();
-        store.select(e -> e.kind() == Kind.LAG).forEach(e -> bytes.put(e.from(), e.value()));
-        long last = currentMinute();
-        return LongStream.rangeClosed(1 - LAG_MINUTES, 0)
-                .map(offset -> last + offset * MINUTE)
-                .mapToObj(at -> new LagSample(Instant.ofEpochMilli(at).toString(), bytes.get(at)))
-                .toList();
+    public List<LagSample> replicationLag(Duration period) {
+        return hosts.lag(period);
     }
 
     @Override

@@ -38,7 +38,7 @@ record HistoryEntry(
         MOVE,
         /** The subject is the backup; the detail is the problem, if there was one. */
         VERIFICATION,
-        /** The value is the highest replication lag in the minute, in bytes. */
+        /** The value is the highest replication lag in an interval, in bytes. */
         LAG,
         /** The node saw no active node for a service; the entries of its instance decide. */
         NO_ACTIVE_NODE,

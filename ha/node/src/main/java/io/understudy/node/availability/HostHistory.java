@@ -6,6 +6,7 @@ import io.understudy.core.capacity.DiskForecast;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.view.HostHistoryView;
 import io.understudy.core.view.HostHistoryView.HostSeries;
+import io.understudy.core.view.LagSample;
 import io.understudy.node.availability.HistoryEntry.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +45,10 @@ public final class HostHistory {
         Resolution(Duration step, Duration retention) {
             this.step = step.toMillis();
             this.retention = retention.toMillis();
+        }
+
+        static Resolution of(Duration period) {
+            return period.toMillis() > MINUTE.retention ? HALF_HOUR : MINUTE;
         }
 
         boolean has(HistoryEntry entry) {
@@ -75,6 +82,27 @@ public final class HostHistory {
     public void recordConnections(InstanceName instance, String database, ConnectionUsage usage) {
         add(Kind.CONNECTIONS, instance + "/" + database, usage.used());
         add(Kind.CONNECTION_LIMIT, instance + "/" + database, usage.limit());
+    }
+
+    void recordLag(long bytes) {
+        add(Kind.LAG, "", bytes);
+    }
+
+    /**
+     * Returns a sample for every interval of the period, with the highest lag that any node saw.
+     */
+    List<LagSample> lag(Duration period) {
+        Resolution resolution = Resolution.of(period);
+        Map<Long, Long> bytes =
+                select(Kind.LAG, "", resolution)
+                        .collect(
+                                Collectors.toMap(
+                                        HistoryEntry::from, HistoryEntry::value, Math::max));
+        long last = wall.millis() / resolution.step * resolution.step;
+        return LongStream.rangeClosed(1 - period.toMillis() / resolution.step, 0)
+                .map(offset -> last + offset * resolution.step)
+                .mapToObj(at -> new LagSample(Instant.ofEpochMilli(at).toString(), bytes.get(at)))
+                .toList();
     }
 
     private void add(Kind kind, String object, long value) {
@@ -119,15 +147,13 @@ public final class HostHistory {
     }
 
     HostHistoryView view(Duration period) {
-        Resolution resolution =
-                period.toMillis() > Resolution.MINUTE.retention
-                        ? Resolution.HALF_HOUR
-                        : Resolution.MINUTE;
+        Resolution resolution = Resolution.of(period);
         long now = wall.millis();
         List<HistoryEntry> entries =
                 store.select(
                         e ->
                                 resolution.has(e)
+                                        && e.kind() != Kind.LAG
                                         && e.from() > now - period.toMillis()
                                         && e.from() <= now);
         long first = entries.stream().mapToLong(HistoryEntry::from).min().orElse(Long.MAX_VALUE);

@@ -20,8 +20,8 @@ public interface Availability {
      */
     AvailabilityView report(Optional<YearMonth> month, ZoneId zone, int limit);
 
-    /** Returns the replication lag of the last 60 minutes, oldest first. */
-    List<LagSample> replicationLag();
+    /** Returns the replication lag in the period up to now, oldest first. */
+    List<LagSample> replicationLag(Duration period);
 
     /** Returns the resource usage of all nodes in the period up to now, of which a week is kept. */
     HostHistoryView hostUsage(Duration period);

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** What is measured of this node; {@link Metric} says what each value means. */
 public final class Measurements {
@@ -121,12 +122,19 @@ public final class Measurements {
         Map<String, ClientView> seen =
                 active.map(name -> views.services(name, instance)).orElse(Map.of());
         for (ServiceConfiguration service : instance.services()) {
-            if (ClientView.clientsDependOn(service.critical(), service.runs() == RunsOn.BOTH)) {
-                availability.service(
-                        instance.name(),
-                        service.name(),
-                        active,
-                        seen.getOrDefault(service.name(), ClientView.IDLE));
+            ClientView onActive = seen.getOrDefault(service.name(), ClientView.IDLE);
+            if (service.runs() == RunsOn.BOTH) {
+                List<NodeName> answering =
+                        Stream.of(instance.home(), instance.backup())
+                                .filter(
+                                        name ->
+                                                views.services(name, instance).get(service.name())
+                                                        == ClientView.UP)
+                                .toList();
+                availability.serviceOnBoth(
+                        instance.name(), service.name(), active, onActive, answering);
+            } else if (service.critical()) {
+                availability.service(instance.name(), service.name(), active, onActive);
             }
         }
     }

@@ -175,7 +175,8 @@ public final class HeadlineLines {
                 words.text("explain.why", words.sentence(headline.why())),
                 UnaryOperator.identity());
         wrapped(2, words.text("explain.next", words.sentence(headline.next())), style::strong);
-        if (headline.remedy() != null && !"next.start-service".equals(headline.next().key())) {
+        if (headline.remedy() != null
+                && !words.sentence(headline.next()).contains(command(headline))) {
             lines.add("    " + style.strong(command(headline)));
         }
     }

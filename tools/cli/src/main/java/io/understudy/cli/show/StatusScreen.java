@@ -19,6 +19,7 @@ import io.understudy.text.SingleLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** The cluster's state on a page of 80 columns. */
@@ -340,6 +341,12 @@ public final class StatusScreen {
         if (cost == null) {
             return "";
         }
+        boolean unmeasured = Objects.equals(cost.measuredMoves(), 0);
+        return takeover(instance, cost)
+                + (unmeasured ? " " + words.text("status.takeover-unmeasured") : "");
+    }
+
+    private String takeover(ClusterView.Instance instance, ClusterView.Takeover cost) {
         String pause = Durations.show(cost.expectedMillis());
         if (casting != null && !casting.continuesAlone(instance.promotableNode())) {
             return " " + words.text("status.takeover-operator", pause);

@@ -32,6 +32,7 @@ public final class CommandTexts {
                     "io.understudy.cli.text.messages-hosts",
                     "io.understudy.cli.text.messages-publish",
                     "io.understudy.cli.text.messages-procedures",
+                    "io.understudy.text.messages-procedures",
                     "io.understudy.cli.text.messages-databases",
                     "io.understudy.cli.text.messages-alarms",
                     "io.understudy.cli.text.messages-configuration");
