@@ -1,13 +1,10 @@
 package io.understudy.ejb.otp;
 
-import io.nayuki.qrcodegen.QrCode;
 import io.understudy.otp.Totp;
 import io.understudy.part.control.ServiceException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * A TOTP secret in the forms that authenticator apps read.
@@ -26,17 +23,7 @@ public record TotpSecret(String secret, String uri, List<String> qr) {
 
     public static TotpSecret of(Totp totp, String issuer, String account) {
         String uri = totp.uri(issuer, account);
-        QrCode code = QrCode.encodeText(uri, QrCode.Ecc.LOW);
-        return new TotpSecret(
-                totp.base32(),
-                uri,
-                IntStream.range(0, code.size).mapToObj(y -> row(code, y)).toList());
-    }
-
-    private static String row(QrCode code, int y) {
-        return IntStream.range(0, code.size)
-                .mapToObj(x -> code.getModule(x, y) ? "1" : "0")
-                .collect(Collectors.joining());
+        return new TotpSecret(totp.base32(), uri, QrCodes.rows(uri));
     }
 
     /** Parses the Base32 secret of a request. */

@@ -9,6 +9,7 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,9 +20,7 @@ public class LoginLogRepository {
     private static final String ACCEPTED = "(reply IS NOT DISTINCT FROM 'Access-Accept')";
     private static final String LAST_DAY =
             "FROM radpostauth WHERE authdate > now() - interval '24 hours'";
-    private static final String FIRST_MINUTE =
-            "date_trunc('minute', now()) - interval '59 minutes'";
-    private static final String LAST_HOUR = "FROM radpostauth WHERE authdate >= " + FIRST_MINUTE;
+
     private static final String ENTRIES =
             """
             SELECT id, authdate, reply, username, method, callingstationid, nasname,
@@ -85,20 +84,30 @@ public class LoginLogRepository {
                 number("SELECT pg_is_in_recovery()::integer") == 1);
     }
 
-    /** Counts the logins of each of the last 60 minutes. */
-    public LoginActivity activity() throws ServiceException {
+    /** Counts the logins of each minute, or beyond one hour of each half hour. */
+    public LoginActivity activity(Duration period) throws ServiceException {
+        long step = period.toHours() > 1 ? 1800 : 60;
+        String slot = "to_timestamp(floor(date_part('epoch', %s) / " + step + ") * " + step + ")";
+        String first =
+                slot.formatted("now()")
+                        + " - interval '"
+                        + (period.toSeconds() - step)
+                        + " seconds'";
+        String rows = "FROM radpostauth WHERE authdate >= " + first;
         List<LoginActivity.LoginMinute> minutes =
                 ReportQuery.of("SELECT slot, coalesce(accepted, 0), coalesce(rejected, 0)")
                         .append(
                                 "FROM generate_series("
-                                        + FIRST_MINUTE
-                                        + ", now(), interval '1 minute') slot")
-                        .append("LEFT JOIN (SELECT date_trunc('minute', authdate) AS slot,")
+                                        + first
+                                        + ", now(), interval '"
+                                        + step
+                                        + " seconds') slot")
+                        .append("LEFT JOIN (SELECT " + slot.formatted("authdate") + " AS slot,")
                         .append("count(*) FILTER (WHERE " + ACCEPTED + ") AS accepted,")
                         .append("count(*) FILTER (WHERE NOT " + ACCEPTED + ") AS rejected")
-                        .append(LAST_HOUR + " GROUP BY 1) counts USING (slot) ORDER BY slot")
+                        .append(rows + " GROUP BY 1) counts USING (slot) ORDER BY slot")
                         .list(entityManager, LoginLogRepository::minute);
-        return new LoginActivity(minutes, topRejections(LAST_HOUR));
+        return new LoginActivity(minutes, topRejections(rows));
     }
 
     private static LoginActivity.LoginMinute minute(ResultSet row) throws SQLException {

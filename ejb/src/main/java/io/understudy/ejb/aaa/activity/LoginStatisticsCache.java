@@ -4,6 +4,8 @@ import io.understudy.part.control.ServiceException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Keeps the statistics for 20 seconds, so that their cost does not grow with the open pages. */
@@ -13,7 +15,7 @@ public class LoginStatisticsCache {
     private static final Duration MAX_AGE = Duration.ofSeconds(20);
 
     private final Cached<LoginStatistics> statistics = new Cached<>();
-    private final Cached<LoginActivity> activity = new Cached<>();
+    private final Map<Duration, Cached<LoginActivity>> activity = new ConcurrentHashMap<>();
 
     @Inject private LoginLogRepository log;
 
@@ -22,9 +24,10 @@ public class LoginStatisticsCache {
         return statistics.get(log::statistics);
     }
 
-    /** Returns the logins of the last hour. */
-    public LoginActivity activity() throws ServiceException {
-        return activity.get(log::activity);
+    /** Returns the logins of a period up to now. */
+    public LoginActivity activity(Duration period) throws ServiceException {
+        return activity.computeIfAbsent(period, any -> new Cached<>())
+                .get(() -> log.activity(period));
     }
 
     private interface Query<T> {

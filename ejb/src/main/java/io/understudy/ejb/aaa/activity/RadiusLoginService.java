@@ -16,6 +16,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -75,10 +76,10 @@ public class RadiusLoginService {
         return statistics.get();
     }
 
-    /** Returns the logins of the last hour, by minute. */
+    /** Returns the logins of a period up to now. */
     @ReadOnly
-    public LoginActivity activity() throws ServiceException {
-        return statistics.activity();
+    public LoginActivity activity(Duration period) throws ServiceException {
+        return statistics.activity(period);
     }
 
     /** Asks this node's daemon how it would answer a PAP login. This needs no database. */

@@ -5,6 +5,7 @@ import io.understudy.aaa.policy.QuotaType;
 import io.understudy.aaa.quota.Credits;
 import io.understudy.aaa.quota.UsageReporter;
 import io.understudy.aaa.view.QuotaUsage;
+import io.understudy.aaa.view.UserAccess;
 import io.understudy.aaa.view.UserUsage;
 import io.understudy.ejb.aaa.Updated;
 import io.understudy.ejb.aaa.rule.RadiusFields;
@@ -42,6 +43,18 @@ public class UsageService {
                 RadiusControl.USAGE,
                 new UsageReporter.Request(RadiusFields.validName(name)),
                 UserUsage.class);
+    }
+
+    /** Returns the effective policy of each user, as this node's daemon applies it. */
+    @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+    public List<UserAccess> access(List<String> names) throws ServiceException {
+        return List.of(
+                daemon.call(
+                        BuiltInService.AAA,
+                        "POST",
+                        RadiusControl.ACCESS,
+                        new UsageReporter.AccessRequest(names),
+                        UserAccess[].class));
     }
 
     /** Makes all of a user's quotas start again at zero. */

@@ -31,7 +31,9 @@ public class RadiusUserRepository {
     /** Every page load asks for these, and during an import the index is full of invisible rows. */
     private final CachedQuery<List<String>> firstNames = new CachedQuery<>();
 
+    private final CachedQuery<List<String>> firstWithoutVouchers = new CachedQuery<>();
     private final CachedQuery<Long> total = new CachedQuery<>();
+    private final CachedQuery<Long> vouchers = new CachedQuery<>();
 
     @Inject
     @ServiceDatabase(BuiltInService.AAA)
@@ -63,19 +65,26 @@ public class RadiusUserRepository {
     public NamePage search(UserFilter filter, SortOrder order, String after, int limit)
             throws ServiceException {
         if (filter.matchesAll()) {
+            boolean without = filter.withoutVouchers();
+            CachedQuery<List<String>> first = without ? firstWithoutVouchers : firstNames;
             List<String> names =
                     after.isEmpty() && !order.descending() && limit <= FIRST_NAMES
-                            ? firstNames.get(
+                            ? first.get(
                                     entityManager,
                                     connection ->
-                                            UserSearch.names(connection, order, "", FIRST_NAMES))
+                                            UserSearch.names(
+                                                    connection, without, order, "", FIRST_NAMES))
                             : Jdbc.run(
                                     entityManager,
                                     connection ->
-                                            UserSearch.names(connection, order, after, limit));
+                                            UserSearch.names(
+                                                    connection, without, order, after, limit));
             return new NamePage(
                     names.stream().limit(limit).toList(),
-                    total.get(entityManager, UserSearch::count));
+                    total.get(entityManager, UserSearch::count)
+                            - (without
+                                    ? vouchers.get(entityManager, UserSearch::countVouchers)
+                                    : 0));
         }
         return Jdbc.run(
                 entityManager,

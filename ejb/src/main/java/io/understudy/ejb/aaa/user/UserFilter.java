@@ -8,10 +8,31 @@ import io.understudy.aaa.store.UnverifiedAccounts;
  * @param text part of the name, note or sponsor, or a MAC address; empty for all
  * @param guests only users with an expiry date
  * @param unverified only {@link UnverifiedAccounts}
+ * @param group only its members; empty for all
  */
-public record UserFilter(String text, boolean guests, boolean unverified) {
+public record UserFilter(
+        String text,
+        boolean guests,
+        boolean unverified,
+        String group,
+        State state,
+        boolean withoutVouchers) {
 
+    /** A state that the user's own rows or sessions show. */
+    public enum State {
+        ANY,
+        BLOCKED,
+        ONLINE,
+        TOKEN,
+        VOUCHER
+    }
+
+    public UserFilter(String text, boolean guests, boolean unverified) {
+        this(text, guests, unverified, "", State.ANY, false);
+    }
+
+    /** Whether it matches every user, apart from {@link #withoutVouchers}. */
     boolean matchesAll() {
-        return text.isEmpty() && !guests && !unverified;
+        return text.isEmpty() && !guests && !unverified && group.isEmpty() && state == State.ANY;
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.ejb.aaa.user;
 
+import io.understudy.aaa.policy.TotpRequirement;
 import io.understudy.aaa.store.UnverifiedAccounts;
 import io.understudy.aaa.store.UserIndexes;
 import io.understudy.ejb.management.SortOrder;
@@ -8,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Searches the names of users. This is SQL because JPQL cannot page through a union of tables. */
 final class UserSearch {
@@ -25,6 +27,22 @@ final class UserSearch {
 
     private static final String GUESTS =
             "SELECT DISTINCT username FROM radcheck WHERE lower(attribute COLLATE \"C\") = 'expiration'";
+
+    private static final String BLOCKED =
+            "SELECT DISTINCT username FROM radcheck WHERE lower(attribute) = 'auth-type' AND lower(value) = 'reject'";
+
+    private static final String WITH_TOKEN =
+            "SELECT DISTINCT username FROM radcheck WHERE lower(attribute COLLATE \"C\") = lower('"
+                    + TotpRequirement.ATTRIBUTE
+                    + "')";
+
+    /** Devices may add a domain to a name, or write a MAC address with separators. */
+    private static final String ONLINE =
+            """
+            SELECT DISTINCT username FROM radcheck WHERE username IN (
+                SELECT unnest(ARRAY[username::text, understudy_person(username), understudy_station(username)])
+                FROM radacct WHERE acctstoptime IS NULL)
+            """;
 
     private static final String MATCHING =
             """
@@ -62,17 +80,43 @@ final class UserSearch {
     private UserSearch() {}
 
     /** Returns the next names of all users. The cost does not depend on their number. */
-    static List<String> names(Connection connection, SortOrder order, String after, int limit)
+    static List<String> names(
+            Connection connection,
+            boolean withoutVouchers,
+            SortOrder order,
+            String after,
+            int limit)
             throws SQLException {
         preferIndexOrder(connection);
         return BoundSql.all(
                 connection,
                 MERGED_NAMES.formatted(order.direction())
-                        + "WHERE %s ORDER BY 1 %s LIMIT ?"
-                                .formatted(following(order, after), order.direction()),
+                        + "WHERE %s AND %s ORDER BY 1 %s LIMIT ?"
+                                .formatted(
+                                        following(order, after),
+                                        withoutVouchers ? noVoucher(connection) : "true",
+                                        order.direction()),
                 row -> row.getString(1),
                 after,
                 limit);
+    }
+
+    /** The table is missing until the daemon of an upgraded node has created it. */
+    private static String vouchers(Connection connection) throws SQLException {
+        return BoundSql.number(connection, "SELECT count(to_regclass('understudy_voucher'))") == 0
+                ? "SELECT ''::text AS username WHERE false"
+                : "SELECT v.username FROM understudy_voucher v JOIN radcheck c ON c.id = v.code_row";
+    }
+
+    /** Returns a condition on {@code n}. Only names that begin like a voucher's are looked up. */
+    private static String noVoucher(Connection connection) throws SQLException {
+        return "(n.username NOT LIKE 'v%' OR NOT EXISTS (SELECT FROM ("
+                + vouchers(connection)
+                + ") v WHERE v.username = n.username COLLATE \"default\"))";
+    }
+
+    static long countVouchers(Connection connection) throws SQLException {
+        return BoundSql.number(connection, "SELECT count(*) FROM (" + vouchers(connection) + ") v");
     }
 
     static long count(Connection connection) throws SQLException {
@@ -108,15 +152,20 @@ final class UserSearch {
         List<Object> values = new ArrayList<>();
         String text = filter.text();
         List<String> spellings = UserIndexes.spellings(connection, List.of(text));
+        BoundSql.change(
+                connection, "SET LOCAL jit = off; SET LOCAL max_parallel_workers_per_gather = 0");
         if (filter.guests() || filter.unverified()) {
-            names = candidates(filter);
             preferIndexOrder(connection);
-        } else {
-            BoundSql.change(
-                    connection,
-                    "SET LOCAL jit = off; SET LOCAL max_parallel_workers_per_gather = 0");
+        }
+        List<String> sets = candidates(connection, filter, values);
+        if (sets.isEmpty()) {
             names = CONTAINING;
             values.addAll(List.of(text, text, spellings));
+        } else {
+            names = String.join(" INTERSECT ", sets);
+        }
+        if (filter.withoutVouchers()) {
+            names = "SELECT username FROM (" + names + ") n WHERE " + noVoucher(connection);
         }
         if (!text.isEmpty()) {
             names = MATCHING.formatted(names);
@@ -139,11 +188,26 @@ final class UserSearch {
         return "username COLLATE \"C\" " + (after.isEmpty() ? ">" : order.later()) + " ?";
     }
 
-    private static String candidates(UserFilter filter) {
-        if (filter.unverified()) {
-            return UnverifiedAccounts.NAMES
-                    + (filter.guests() ? " INTERSECT " + GUESTS : " GROUP BY 1");
+    /** Returns a query of distinct names for each criterion, and adds their parameters. */
+    private static List<String> candidates(
+            Connection connection, UserFilter filter, List<Object> values) throws SQLException {
+        if (!filter.group().isEmpty()) {
+            values.add(filter.group());
         }
-        return GUESTS;
+        return Stream.of(
+                        filter.unverified() ? UnverifiedAccounts.NAMES + " GROUP BY 1" : "",
+                        filter.guests() ? GUESTS : "",
+                        filter.group().isEmpty()
+                                ? ""
+                                : "SELECT DISTINCT username FROM radusergroup WHERE groupname = ?",
+                        switch (filter.state()) {
+                            case ANY -> "";
+                            case BLOCKED -> BLOCKED;
+                            case ONLINE -> ONLINE;
+                            case TOKEN -> WITH_TOKEN;
+                            case VOUCHER -> vouchers(connection);
+                        })
+                .filter(query -> !query.isEmpty())
+                .toList();
     }
 }

@@ -12,6 +12,7 @@ import io.understudy.ejb.aaa.rule.RadiusFields;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
+import io.understudy.ejb.otp.QrCodes;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.RowStore;
 import io.understudy.part.sheet.SheetWriter;
@@ -70,12 +71,14 @@ public class VoucherService {
         List<VoucherCard> cards = new ArrayList<>();
         for (StoredVoucher voucher : load(id)) {
             if (voucher.state(now) == Voucher.State.UNUSED && voucher.code().isPresent()) {
+                String code = decrypt(voucher, cipher);
                 cards.add(
                         new VoucherCard(
                                 voucher.name(),
-                                decrypt(voucher, cipher),
+                                code,
                                 QuotaSetting.of(voucher.checks()),
-                                voucher.expiry(now.getZone()).map(Instant::toString).orElse(null)));
+                                voucher.expiry(now.getZone()).map(Instant::toString).orElse(null),
+                                QrCodes.rows(voucher.name() + "-" + code)));
             }
         }
         return cards;

@@ -10,7 +10,6 @@ import io.understudy.aaa.login.ReplySize;
 import io.understudy.aaa.login.SlowHashes;
 import io.understudy.aaa.login.TotpLogins;
 import io.understudy.aaa.packet.Attribute;
-import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.MalformedPacketException;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
@@ -92,7 +91,7 @@ final class LoginTester {
                     LoginReasons.read(verdict.why(), accepted),
                     verdict.rule(),
                     accepted
-                            ? verdict.answer().stream().map(LoginTester::shown).toList()
+                            ? verdict.answer().stream().map(AttributeMask::shown).toList()
                             : List.of(),
                     node);
         } catch (MalformedPacketException e) {
@@ -102,12 +101,5 @@ final class LoginTester {
 
     ReplayOutcome replay(ReplayRequest login, Policy policy) throws ServiceException {
         return LoginReplay.run(login, policy, logins);
-    }
-
-    private static String shown(Attribute attribute) {
-        String[] sides = Dictionary.shown(attribute).split(" = ", 2);
-        return sides.length == 1
-                ? sides[0]
-                : sides[0] + " = " + AttributeMask.value(sides[0], sides[1]);
     }
 }

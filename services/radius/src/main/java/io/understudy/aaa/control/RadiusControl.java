@@ -25,6 +25,9 @@ public final class RadiusControl implements ControlRoutes {
     /** The path to which a {@link UsageReporter.Request} is posted. */
     public static final String USAGE = "usage";
 
+    /** The path to which a {@link UsageReporter.AccessRequest} is posted. */
+    public static final String ACCESS = "access";
+
     /** The path to which a {@link ReplayRequest} is posted. */
     public static final String REPLAY = "replay";
 
@@ -83,6 +86,13 @@ public final class RadiusControl implements ControlRoutes {
             return Optional.of(
                     request ->
                             usage.report(request.as(UsageReporter.Request.class), currentPolicy()));
+        }
+        if (method.equals("POST") && path.equals(ACCESS)) {
+            return Optional.of(
+                    request ->
+                            usage.access(
+                                    request.as(UsageReporter.AccessRequest.class),
+                                    currentPolicy()));
         }
         if (method.equals("POST") && path.equals(REPLAY)) {
             return Optional.of(

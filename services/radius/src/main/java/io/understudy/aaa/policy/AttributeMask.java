@@ -1,5 +1,6 @@
 package io.understudy.aaa.policy;
 
+import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Encryption;
 import io.understudy.part.secret.CommandMask;
@@ -90,5 +91,11 @@ public final class AttributeMask {
         boolean shown =
                 PUBLIC_PAIR.matcher(pair.group(1)).matches() && !pair.group(2).contains("=");
         return shown ? value : pair.group(1) + HIDDEN;
+    }
+
+    /** Returns an attribute as {@code name = value}, with a secret masked. */
+    public static String shown(Attribute attribute) {
+        String[] sides = Dictionary.shown(attribute).split(" = ", 2);
+        return sides.length == 1 ? sides[0] : sides[0] + " = " + value(sides[0], sides[1]);
     }
 }

@@ -13,6 +13,7 @@ import io.understudy.aaa.policy.QuotaType;
 import io.understudy.aaa.query.TransactionQueue;
 import io.understudy.aaa.store.RadiusTables;
 import io.understudy.aaa.view.QuotaUsage;
+import io.understudy.aaa.view.UserAccess;
 import io.understudy.aaa.view.UserUsage;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.PartDatabase;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +37,9 @@ public final class UsageReporter implements Closeable {
 
     /** A request for a report. */
     public record Request(@JsonProperty("user") String user) {}
+
+    /** A request for the effective policies of some users. */
+    public record AccessRequest(@JsonProperty("users") List<String> users) {}
 
     private static final int MAX_NAME_BYTES = 253;
     private static final Duration DEADLINE = Duration.ofSeconds(4);
@@ -61,16 +66,8 @@ public final class UsageReporter implements Closeable {
     /** Waits for the database. Groups that apply only at some devices are left out. */
     public UserUsage report(Request request, Policy policy) throws ServiceException {
         String name = Objects.toString(request.user(), "");
-        if (name.isBlank() || name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
-            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "aaa-user-unknown", name);
-        }
         ZonedDateTime now = ZonedDateTime.now(clock);
-        Packet login =
-                new Packet(
-                        Packet.ACCESS_REQUEST,
-                        0,
-                        new byte[20],
-                        List.of(RadiusRequests.text(Attribute.USER_NAME, name)));
+        Packet login = login(name);
         Optional<DirectoryAnswer> account = Optional.empty();
         if (policy.groupsHaveQuotas() && rules.isInDirectory(name, policy)) {
             account =
@@ -83,6 +80,48 @@ public final class UsageReporter implements Closeable {
         return queue.submit(connection -> read(connection, name, terms, policy, now))
                 .join()
                 .orElseThrow(() -> unavailable("aaa-usage-unavailable"));
+    }
+
+    /** Returns effective policies. The directory is asked only about a single user. */
+    public List<UserAccess> access(AccessRequest request, Policy policy) throws ServiceException {
+        ZonedDateTime now = ZonedDateTime.now(clock);
+        List<AccessReport> reports = new ArrayList<>();
+        for (String name : request.users()) {
+            Packet login = login(name);
+            reports.add(
+                    new AccessReport(
+                            login,
+                            request.users().size() == 1
+                                    ? rules.askDirectory(login, policy, now.toInstant())
+                                    : Optional.empty(),
+                            rules,
+                            policy,
+                            now));
+        }
+        if (reports.stream().anyMatch(AccessReport::hasQuota)) {
+            requestIndex.run();
+        }
+        return queue.submit(
+                        connection -> {
+                            List<UserAccess> all = new ArrayList<>();
+                            for (AccessReport report : reports) {
+                                all.add(report.read(connection));
+                            }
+                            return all;
+                        })
+                .join()
+                .orElseThrow(() -> unavailable("aaa-usage-unavailable"));
+    }
+
+    private static Packet login(String name) throws ServiceException {
+        if (name.isBlank() || name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
+            throw new ServiceException(ServiceException.Kind.NOT_FOUND, "aaa-user-unknown", name);
+        }
+        return new Packet(
+                Packet.ACCESS_REQUEST,
+                0,
+                new byte[20],
+                List.of(RadiusRequests.text(Attribute.USER_NAME, name)));
     }
 
     /** Applies the user's quotas to a test login. Waits for the database if there are any. */
