@@ -2,14 +2,15 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, query, send } from "../page/form.js";
-import { choice } from "../page/listing.js";
+import { groupPicker } from "../page/grouppicker.js";
+import { list } from "../page/list.js";
+import { button, choice, get, reload, small } from "../page/listing.js";
 import { may } from "../page/me.js";
-import { cell, head } from "../page/parts.js";
 import { number, t } from "../page/text.js";
 
 const SHOWN_LINES = 5;
 /** @type {List[]} */
-const LISTS = ["devices", "users", "groups", "conditions"];
+const LISTS = ["devices", "users", "conditions"];
 
 /** @typedef {"devices" | "users" | "groups" | "conditions"} List */
 /** @typedef {{name: string, position: number, devices: string[], users: string[], groups: string[], conditions: string[], totp: string, version: string}} DeviceGroup */
@@ -29,11 +30,10 @@ function admitted(group) {
   return all.length === 0 ? t("policy.everybody") : lines(all);
 }
 
-/**
- * @param {?DeviceGroup} group null for a new one
- * @param {() => unknown} done
- */
-function edit(group, done) {
+/** @param {?DeviceGroup} group null for a new one */
+export async function editDeviceGroup(group) {
+  const known = (await get("aaa/groups")).map((/** @type {{ name: string }} */ one) => one.name);
+  const picker = groupPicker("aaa.groups", known, group?.groups ?? []);
   /** @type {(list: List, wide: boolean) => Node} */
   const area = (list, wide) => h("label", { class: wide && "wide" }, h("span", {}, t(`policy.list-${list}`)),
     h("textarea", { id: `ask-${list}`, rows: wide ? 4 : 3, spellcheck: "false" }, group?.[list].join("\n") ?? ""),
@@ -45,55 +45,32 @@ function edit(group, done) {
       choice("ask-totp", "policy.totp", ["auto", "required", "exempt"].map((mode) => [mode, t(`policy.totp-${mode}`)]), group?.totp),
       area("devices", true)),
     h("fieldset", {}, h("legend", {}, t("policy.admits")), h("p", { class: "label" }, t("policy.admits-hint")),
-      h("div", { class: "form" }, LISTS.slice(1).map((list) => area(list, false)))),
+      h("div", { class: "form" }, LISTS.slice(1).map((list) => area(list, false)), picker.element)),
   ], t(group ? "aaa.save" : "aaa.add-now"), async () => {
     const position = Number(entered("position"));
     const body = {
       ...Object.fromEntries(LISTS.map((list) => [list, entered(list).split("\n")])),
+      groups: picker.value(),
       totp: entered("totp"),
       position: position && position !== group?.position ? position : null,
     };
     await (group ? send("PUT", query("aaa/device-group", { name: group.name }), { ...body, version: group.version })
       : send("POST", "aaa/device-groups", { ...body, name: entered("name") }));
-    await done();
+    await reload();
   }, group ? "ask-devices" : "ask-name");
 }
 
-/**
- * @param {DeviceGroup} group
- * @param {() => unknown} done
- */
-function remove({ name }, done) {
-  form(t("aaa.remove-title", { name }), [h("p", {}, t("policy.remove-why"))], t("aaa.remove"), async () => {
-    await send("DELETE", query("aaa/device-group", { name }));
-    await done();
-  });
-}
-
-/**
- * Returns the section of the clients page.
- *
- * @param {DeviceGroup[]} groups
- * @param {() => unknown} done called after a change
- */
-export function deviceGroups(groups, done) {
+/** @param {DeviceGroup[]} groups */
+export function deviceGroups(groups) {
   const change = may("aaa.devices.change");
-  /** @type {(key: string, what: string, run: () => void) => Node} */
-  const button = (key, what, run) => {
-    const element = h("button", { type: "button", class: "quiet", "data-device-group": what }, t(key));
-    element.addEventListener("click", run);
-    return element;
-  };
-  return h("section", { class: "card", id: "device-groups", "aria-label": t("policy.device-groups") },
-    h("h2", {}, t("policy.device-groups")),
-    h("p", { class: "label" }, t("policy.device-groups-why")),
-    groups.length > 0 && h("table", {},
-      head("policy.position", "aaa.name", "policy.list-devices", "policy.admits", ...(change ? ["aaa.do"] : [])),
-      h("tbody", {}, groups.map((one) => h("tr", {},
-        cell("policy.position", number(one.position)), cell("aaa.name", one.name),
-        cell("policy.list-devices", one.devices.length > 0 ? lines(one.devices) : "–"), cell("policy.admits", admitted(one),
-          one.totp !== "auto" && h("div", { class: "label" }, `${t("policy.totp")}: ${t(`policy.totp-${one.totp}`)}`)),
-        change && cell("aaa.do", h("div", { class: "deeds" },
-          button("aaa.change", "change", () => edit(one, done)), button("aaa.remove", "remove", () => remove(one, done)))))))),
-    change && h("p", { class: "actions" }, button("policy.add-device-group", "add", () => edit(null, done))));
+  return list({
+    name: "device-groups", title: "policy.device-groups", rows: groups, about: t("policy.device-groups-why"),
+    actions: change && [button("policy.add-device-group", "device-group", "", "main")],
+    columns: [
+      ["policy.position", (one) => number(one.position)], ["aaa.name", (one) => one.name],
+      ["policy.list-devices", (one) => one.devices.length > 0 ? lines(one.devices) : "–"],
+      ["policy.admits", (one) => [admitted(one), one.totp !== "auto" && small(`${t("policy.totp")}: ${t(`policy.totp-${one.totp}`)}`)]],
+    ],
+    menu: change && (({ name }) => [button("aaa.change", "device-group", name), button("aaa.remove", "remove-group", name)]),
+  });
 }

@@ -2,31 +2,22 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, query, save, send } from "../page/form.js";
-import { loadState, openPage, readUntilAnswered, refused } from "../page/frame.js";
+import { list } from "../page/list.js";
+import { attempt, button, confirmAction, get, link, openListing, reload } from "../page/listing.js";
 import { may } from "../page/me.js";
-import { ask } from "../page/node.js";
-import { badge, cell, head } from "../page/parts.js";
+import { PagedRows, fromRoute } from "../page/pagedrows.js";
+import { badge } from "../page/parts.js";
 import { readSheets, sheets } from "../page/sheets.js";
-import { ServerOrder, sortable } from "../page/sorting.js";
-import { minute, number, t } from "../page/text.js";
-import { deviceGroups } from "./devicegroups.js";
+import { tabs } from "../page/tabs.js";
+import { minute, t } from "../page/text.js";
+import { deviceGroups, editDeviceGroup } from "./devicegroups.js";
 
 const SIGNED = ["auto", "yes", "no"];
-const model = { text: new URLSearchParams(location.search).get("find") ?? "", devices: null, groups: [], total: 0, next: "", silent: null, problem: null };
-const order = new ServerOrder({ "aaa.name": "name", "aaa.address": "address" }, "name", () => act(() => read()));
+const clients = new PagedRows(fromRoute("aaa/devices"), { sort: { "aaa.name": "name", "aaa.address": "address" } });
+const model = { groups: [] };
 
-async function read(after = "") {
-  const { text } = model;
-  const sort = order.parameter(after);
-  const [page, groups] = await Promise.all([ask(query("aaa/devices", { text, sort, after, limit: 50 }), {}, 20000), ask("aaa/device-groups", {}, 20000)]);
-  if (text === model.text && order.accept(sort, after)) {
-    Object.assign(model, { devices: after ? [...model.devices, ...page.devices] : page.devices, total: page.total, next: page.next, groups });
-  }
-  await readSheets("aaa", "devices");
-}
-
-function button(key, what, id = "", kind = "quiet") {
-  return h("button", { type: "button", class: kind, "data-what": what, "data-id": id }, t(key));
+async function read() {
+  [model.groups] = await Promise.all([get("aaa/device-groups"), clients.read(), readSheets("aaa", "devices")]);
 }
 
 /**
@@ -45,44 +36,22 @@ function lastFailure(client) {
 
 function devices() {
   const change = may("aaa.devices.change");
-  return h("section", { class: "card", "aria-label": t("aaa.devices") },
-    h("h2", {}, t("aaa.devices-count", { count: number(model.total) })),
-    h("p", { class: "label" }, t("aaa.devices-why")),
-    model.devices.length > 0 && sortable(h("table", {},
-      head("aaa.name", "aaa.address", "aaa.signed", "aaa.last-success", "aaa.last-failure", ...(change ? ["aaa.do"] : [])),
-      h("tbody", {}, model.devices.map((one) => h("tr", {},
-        cell("aaa.name", one.name, one.note && h("div", { class: "label" }, one.note)),
-        cell("aaa.address", h("span", { class: "mono" }, one.address), !one.hasSecret && h("div", { class: "because" }, t("aaa.no-secret"))),
-        cell("aaa.signed", t(`aaa.signed-${one.signed}`)),
-        cell("aaa.last-success", one.lastSuccess ? minute(one.lastSuccess) : "–"),
-        cell("aaa.last-failure", ...lastFailure(one)),
-        change && cell("aaa.do", h("div", { class: "deeds" }, button("aaa.change", "change", one.id), button("aaa.remove", "remove", one.id))))))), order),
-    h("p", { class: "actions" }, change && button("aaa.add-device", "add", "", "main"), model.next && button("aaa.more", "more"),
-      change && model.total > 0 && button("aaa.export", "export")));
+  return list({
+    name: "clients", title: "aaa.devices", rows: clients, search: "aaa.find-device", about: t("aaa.devices-why"),
+    actions: change && [button("aaa.add-device", "add", "", "main"), button("aaa.export", "export")],
+    columns: [
+      ["aaa.name", (one) => [link("aaa/logins", { find: one.name || one.address }, one.name || one.address), " ", h("small", {}, one.note)]],
+      ["aaa.address", (one) => [h("span", { class: "mono" }, one.address), !one.hasSecret && h("div", { class: "because" }, t("aaa.no-secret"))]],
+      ["aaa.signed", (one) => t(`aaa.signed-${one.signed}`)],
+      ["aaa.last-success", (one) => one.lastSuccess ? minute(one.lastSuccess) : "–"], ["aaa.last-failure", lastFailure],
+    ],
+    menu: change && (({ id }) => [button("aaa.change", "change", id), button("aaa.remove", "remove", id)]),
+    bulk: change && [{ label: "aaa.remove", about: "aaa.remove-device-why", run: remove }],
+  });
 }
 
-function draw() {
-  $("name").textContent = t("aaa.devices");
-  document.title = `${t("aaa.devices")} – Understudy`;
-  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)), ...(may("aaa.read") ? [
-    h("form", { id: "search", class: "card find", role: "search", "aria-label": t("aaa.devices") },
-      h("label", {}, h("span", {}, t("aaa.find-device")), h("input", { type: "search", id: "find", value: model.text })),
-      h("button", { type: "submit" }, t("aaa.search"))),
-    ...(model.devices ? [devices(), deviceGroups(model.groups, again), may("aaa.devices.change") && sheets("aaa", "devices", act, read)] : []),
-  ] : []).filter(Boolean));
-}
-
-async function act(work) {
-  try {
-    await work();
-    model.problem = null;
-  } catch (failed) {
-    model.problem = refused(failed);
-  }
-  draw();
-}
-
-const again = () => act(() => read());
+const remove = ({ id }) => send("DELETE", `aaa/devices/${id}`);
+const byId = (id) => clients.rows.find((one) => String(one.id) === id);
 
 function openDevice(device) {
   const there = device ?? { address: "", name: "", signed: "auto", kind: "" };
@@ -102,32 +71,21 @@ function openDevice(device) {
       address: $("ask-address").value, name: $("ask-name").value, kind: $("ask-kind").value, signed: $("ask-signed").value,
       secret: $("ask-secret").value || null, note: $("ask-note").value, coaPort: Number($("ask-coa-port").value), version: device?.version,
     });
-    await again();
+    await reload();
   }, "ask-address");
 }
 
-function remove(device) {
-  form(t("aaa.remove-title", { name: device.name }), [h("p", {}, t("aaa.remove-device-why"))], t("aaa.remove"), async () => {
-    await send("DELETE", `aaa/devices/${device.id}`);
-    await again();
-  });
-}
-
-document.addEventListener("click", (event) => {
-  const { what, id } = event.target.closest("button[data-what]")?.dataset ?? {};
-  const device = model.devices.find((one) => String(one.id) === id);
-  ({
-    add: () => openDevice(null), change: () => openDevice(device), remove: () => remove(device),
-    more: () => act(() => read(model.next)), export: () => act(() => save("aaa/devices", "devices.csv")),
-  })[what]?.();
+openListing({
+  title: "aaa.devices", needs: "aaa.read", read,
+  contents: () => tabs(["list", "aaa.devices", devices()], ["groups", "policy.device-groups", deviceGroups(model.groups)],
+    may("aaa.devices.change") && ["import", "sheet.title", sheets("aaa", "devices")]),
+  clicks: {
+    add: () => openDevice(null),
+    change: (id) => openDevice(byId(id)),
+    remove: (id) => confirmAction(t("aaa.remove-title", byId(id)), "aaa.remove-device-why", "aaa.remove", () => remove({ id })),
+    export: () => attempt(() => save("aaa/devices", "devices.csv")),
+    "device-group": (name) => attempt(() => editDeviceGroup(model.groups.find((one) => one.name === name) ?? null)),
+    "remove-group": (name) => confirmAction(t("aaa.remove-title", { name }), "policy.remove-why", "aaa.remove",
+      () => send("DELETE", query("aaa/device-group", { name }))),
+  },
 });
-
-document.addEventListener("submit", (event) => {
-  if (event.target.id === "search") {
-    event.preventDefault();
-    model.text = $("find").value;
-    again();
-  }
-});
-
-openPage({ entered: () => readUntilAnswered({ model, read, draw }), left: () => {}, draw });

@@ -3,9 +3,9 @@
 import { closeButton, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { field, form, query, send } from "../page/form.js";
-import { actions, button, card, deeds, get, small, table } from "../page/listing.js";
+import { list } from "../page/list.js";
+import { button, get, small, table } from "../page/listing.js";
 import { may } from "../page/me.js";
-import { sortable } from "../page/sorting.js";
 import { number, t } from "../page/text.js";
 import { valueOf } from "./limits.js";
 
@@ -23,14 +23,15 @@ function use({ name, size, inUse, reserved }) {
 /** @param {Pool[]} pools */
 export function poolsCard(pools) {
   const change = may("aaa.devices.change");
-  return card("pool.title",
-    sortable(table(pools, "pool.none",
-      ["aaa.name", (/** @type {Pool} */ one) => one.name],
-      ["pool.ranges", (/** @type {Pool} */ one) => h("div", { class: "mono" }, one.ranges.map((range) => h("div", {}, range)))],
-      ["pool.use", use],
-      ["aaa.do", (/** @type {Pool} */ one) => deeds(button("pool.leases", "leases", one.name),
-        change && [button("pool.add-range", "add-range", one.name), button("pool.remove", "remove-range", one.name)])])),
-    actions(change && button("pool.add", "add-range")));
+  return list({
+    name: "pools", title: "pool.title", rows: pools, empty: "pool.none", actions: change && [button("pool.add", "add-range", "", "main")],
+    columns: [
+      ["aaa.name", (one) => one.name],
+      ["pool.ranges", (/** @type {Pool} */ one) => one.ranges.map((range) => h("div", { class: "mono" }, range))], ["pool.use", use],
+    ],
+    menu: ({ name }) => [button("pool.leases", "leases", name),
+      change && [button("pool.add-range", "add-range", name), button("pool.remove", "remove-range", name)]],
+  });
 }
 
 /** @param {string} name */

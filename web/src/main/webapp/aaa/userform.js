@@ -2,6 +2,8 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, send } from "../page/form.js";
+import { groupPicker } from "../page/grouppicker.js";
+import { get } from "../page/listing.js";
 import { moment } from "../page/moment.js";
 import { t } from "../page/text.js";
 import { pathOf } from "./paths.js";
@@ -25,13 +27,13 @@ function check(id, key, checked) {
   return h("label", { class: "check" }, h("input", { type: "checkbox", id, checked }), " ", t(key));
 }
 
-function entered() {
+function entered(groups) {
   const ends = $("ask-ends").value;
   return {
     password: $("ask-password").value || null,
     // A password that is entered here is meant to be asked for.
     withoutPassword: $("ask-open").checked && !$("ask-password").value,
-    groups: $("ask-groups").value.split(/[,;、，；]/).map((one) => one.trim()).filter(Boolean),
+    groups: groups.value(),
     // A text that is no date is sent as it is: the node says what to write instead.
     ends: moment(ends, true) ?? ends,
     blocked: $("ask-blocked").checked,
@@ -45,9 +47,10 @@ function entered() {
 }
 
 // `user` is null for a new one, `name` what is known of them; `done` is called when the node has it.
-export function openUser({ user = null, name = "", guest = false, focus, done }) {
+export async function openUser({ user = null, name = "", guest = false, focus, done }) {
+  const groups = groupPicker("aaa.groups", (await get("aaa/groups")).map((one) => one.name), user?.groups ?? []);
   const there = user ?? { ...NOBODY, name, ends: guest ? tonight() : null };
-  const more = h("details", { open: Boolean(there.vlan || there.acl || there.times || there.places || there.withoutPassword) },
+  const more = h("details", { open: Boolean(there.vlan || there.acl || there.times || there.places || there.withoutPassword) || ["ask-times", "ask-places"].includes(focus) },
     h("summary", {}, t("aaa.policy")),
     h("div", { class: "form" },
       field("ask-vlan", "aaa.vlan", { value: there.vlan ?? "", maxlength: 32 }),
@@ -61,7 +64,7 @@ export function openUser({ user = null, name = "", guest = false, focus, done })
       h("div", { class: "with-button" },
         field("ask-password", user?.hasPassword ? "aaa.new-password" : "aaa.password", { type: "password", autocomplete: "new-password", maxlength: 128 }),
         h("button", { type: "button", class: "quiet", "data-make": "ask-password", "data-length": 10 }, t("aaa.make"))),
-      field("ask-groups", "aaa.groups", { value: there.groups.join(", ") }, "aaa.groups-hint"),
+      groups.element,
       field("ask-ends", "aaa.ends", { value: written(there.ends) }, "aaa.ends-hint"),
       field("ask-host", "aaa.host", { value: there.host ?? "", maxlength: 200 }),
       field("ask-note", "aaa.note", { value: there.note ?? "", maxlength: 200 }),
@@ -69,8 +72,8 @@ export function openUser({ user = null, name = "", guest = false, focus, done })
     more,
     there.others.length > 0 && h("p", { class: "label" }, t("aaa.others", { rules: there.others.join("; ") })),
   ], t(user ? "aaa.save" : "aaa.add-now"), async () => {
-    const saved = user ? await send("PUT", pathOf("user", user.name), { ...entered(), version: user.version })
-      : await send("POST", "aaa/users", { name: $("ask-name").value, ...entered() });
+    const saved = user ? await send("PUT", pathOf("user", user.name), { ...entered(groups), version: user.version })
+      : await send("POST", "aaa/users", { name: $("ask-name").value, ...entered(groups) });
     await done(saved);
   }, focus ?? (user ? "ask-password" : "ask-name"));
 }

@@ -2,24 +2,29 @@
 
 import { h } from "../page/dom.js";
 import { field, form, query, send } from "../page/form.js";
-import { actions, button, card, choice, day, get, mark, openListing, small, table } from "../page/listing.js";
+import { list } from "../page/list.js";
+import { actions, attempt, button, choice, confirmAction, day, get, link, mark, openListing, reload, small } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { download } from "../page/request.js";
 import { sortBy } from "../page/sortkey.js";
-import { sortable } from "../page/sorting.js";
+import { objectBar } from "../page/tabs.js";
 import { bytes, duration, minute, number, t } from "../page/text.js";
+import { qrCode } from "../totp/setup.js";
+import { batchList, batchName } from "./batches.js";
 import { openLimits, quotaText, valueOf } from "./limits.js";
 
 /**
  * @typedef {import("./limits.js").Limits} Limits
- * @typedef {{id: number, plan: string, title: string | null, count: number, expires: string | null, created: string, creator: string}} Batch
+ * @typedef {import("./batches.js").Batch} Batch
  * @typedef {{name: string, state: string, firstUse: string | null, seconds: number, bytes: number, online: boolean}} Voucher
  * @typedef {{batch: Batch, vouchers: Voucher[]}} Details
- * @typedef {{name: string, code: string, quotas: import("./limits.js").Quota[], expires: string | null}} Card
+ * @typedef {{name: string, code: string, quotas: import("./limits.js").Quota[], expires: string | null, qr: string[]}} Card
  */
 
 const BATCHES = "aaa/voucher-batches";
-const STATES = ["UNUSED", "ACTIVE", "USED_UP", "EXPIRED", "REVOKED", "DELETED"];
+/** @type {Record<string, string>} */
+const TONES = { UNUSED: "away", ACTIVE: "good", USED_UP: "warn", EXPIRED: "quiet", REVOKED: "refused", DELETED: "refused" };
+const STATES = Object.keys(TONES);
 const batchId = Number(new URLSearchParams(location.search).get("batch"));
 const batchPath = `${BATCHES}/${batchId}`;
 
@@ -29,8 +34,6 @@ const model = {
   details: /** @type {Details | null} */ (null),
   cards: /** @type {Card[] | null} */ (null),
   combined: false,
-  silent: null,
-  problem: null,
 };
 
 async function read() {
@@ -43,21 +46,16 @@ async function read() {
   }
 }
 
-/** @param {Batch} batch */
-const batchName = ({ id, title }) => [t("voucher.batch-number", { id }), title].filter(Boolean).join(" · ");
+/** @param {string} name empty for all */
+const revokeNow = (name) => send("DELETE", `${batchPath}/vouchers${name ? `/${encodeURIComponent(name)}` : ""}`);
 
 /** @param {Batch[]} batches */
 function batchesCard(batches) {
-  const change = may("aaa.users.change");
   const planned = model.plans.length > 0;
-  return card("voucher.batches", small(t(planned ? "voucher.why" : "voucher.no-plan")),
-    sortable(table(batches, "voucher.none",
-      ["voucher.batch", (/** @type {Batch} */ one) => sortBy(one.id, h("a", { href: query("vouchers.html", { batch: one.id }) }, batchName(one)))],
-      ["voucher.plan", (/** @type {Batch} */ one) => one.plan],
-      ["voucher.count", (/** @type {Batch} */ one) => sortBy(one.count, number(one.count))],
-      ["voucher.created", (/** @type {Batch} */ one) => sortBy(Date.parse(one.created), day(one.created), small(one.creator))],
-      ["voucher.expires", (/** @type {Batch} */ one) => one.expires ? day(one.expires) : "–"])),
-    actions(change && planned && button("voucher.create", "create", "", "main"), change && button("quota.add-plan", "plan", "", planned ? "quiet" : "main")));
+  return batchList(batches, {
+    about: t(planned ? "voucher.why" : "voucher.no-plan"),
+    actions: may("aaa.users.change") && [planned && button("voucher.create", "create", "", "main"), button("quota.add-plan", "plan", "", planned ? "quiet" : "main")],
+  });
 }
 
 /** @param {Details} details */
@@ -65,21 +63,26 @@ function detailsCard({ batch, vouchers }) {
   const change = may("aaa.users.change");
   const count = (/** @type {string} */ state) => vouchers.filter((one) => one.state === state).length;
   const revocable = (/** @type {Voucher} */ one) => !["REVOKED", "DELETED"].includes(one.state);
-  return h("section", { class: "card", "aria-label": batchName(batch) },
-    h("p", {}, h("a", { href: "vouchers.html" }, t("voucher.all-batches"))),
-    h("h2", {}, batchName(batch)),
-    small([t("quota.is", { name: t("voucher.plan"), limit: batch.plan }), batch.expires && t("voucher.until", { day: day(batch.expires) })].filter(Boolean).join(" · ")),
-    h("p", { id: "counts" }, STATES.filter(count).map((state) => t("quota.is", { name: t(`voucher.${state}`), limit: number(count(state)) })).join(" · ")),
-    actions(change && count("UNUSED") > 0 && [button("voucher.print", "cards", "", "main"), button("voucher.export", "export")],
-      change && vouchers.some(revocable) && button("voucher.revoke-all", "revoke"), change && button("voucher.delete", "delete")),
-    sortable(table(vouchers, "voucher.none",
-      ["voucher.name", (/** @type {Voucher} */ one) => h("a", { href: query("quotas.html", { name: one.name }) }, one.name)],
-      ["quota.state", (/** @type {Voucher} */ one) => one.online && one.state !== "ACTIVE"
-        ? mark("warn", t("voucher.still-online", { state: t(`voucher.${one.state}`) })) : mark(one.state === "ACTIVE" ? "good" : "quiet", t(`voucher.${one.state}`))],
-      ["voucher.first-use", (/** @type {Voucher} */ one) => one.firstUse ? sortBy(Date.parse(one.firstUse), minute(one.firstUse)) : "–"],
-      ["quota.of-Session", (/** @type {Voucher} */ one) => one.firstUse ? sortBy(one.seconds, duration(one.seconds)) : "–"],
-      ["quota.of-Octets", (/** @type {Voucher} */ one) => one.firstUse ? sortBy(one.bytes, bytes(one.bytes)) : "–"],
-      change && ["aaa.do", (/** @type {Voucher} */ one) => revocable(one) ? button("voucher.revoke", "revoke", one.name) : "–"])));
+  return [objectBar("vouchers.html", "voucher.all-batches"), list({
+    name: "vouchers", title: "voucher.page", rows: vouchers, empty: "voucher.none",
+    about: [
+      h("p", {}, t("voucher.plan"), " ", link("aaa/plan", { name: batch.plan }, batch.plan), batch.expires && ` · ${t("voucher.until", { day: day(batch.expires) })}`),
+      h("p", { id: "counts" }, STATES.filter(count).map((state) => t("quota.is", { name: t(`voucher.${state}`), limit: number(count(state)) })).join(" · ")),
+    ],
+    actions: change && [count("UNUSED") > 0 && [button("voucher.print", "cards", "", "main"), button("voucher.export", "export")],
+      vouchers.some(revocable) && button("voucher.revoke-all", "revoke"), button("voucher.delete", "delete")],
+    filters: [{ name: "state", label: "quota.state", options: [["", t("devices.all-states")], ...STATES.map((one) => [one, t(`voucher.${one}`)])] }],
+    columns: [
+      ["voucher.name", ({ name }) => link("aaa/user", { name }, name)],
+      ["quota.state", ({ online, state }) => online && state !== "ACTIVE"
+        ? mark("warn", t("voucher.still-online", { state: t(`voucher.${state}`) })) : mark(TONES[state], t(`voucher.${state}`))],
+      ["voucher.first-use", (one) => one.firstUse ? sortBy(one.firstUse, minute(one.firstUse)) : "–"],
+      ["quota.of-Session", (one) => one.firstUse ? sortBy(one.seconds, duration(one.seconds)) : "–"],
+      ["quota.of-Octets", (one) => one.firstUse ? sortBy(one.bytes, bytes(one.bytes)) : "–"],
+    ],
+    menu: change && ((one) => revocable(one) && button("voucher.revoke", "revoke", one.name)),
+    bulk: change && [{ label: "voucher.revoke", about: "voucher.revoke-why", run: ({ name }) => revokeNow(name) }],
+  })];
 }
 
 /**
@@ -90,17 +93,18 @@ function printout(batch, cards) {
   return [
     h("section", { class: "card print-tools", "aria-label": batchName(batch) }, h("h2", {}, batchName(batch)), h("p", {}, t("voucher.secret")),
       actions(button("voucher.print-now", "print", "", "main"), button(model.combined ? "voucher.two-fields" : "voucher.one-field", "combine"), button("voucher.back", "back"))),
-    h("ul", { class: "vouchers" }, cards.map(({ name, code, quotas, expires }) => h("li", {},
+    h("ul", { class: "vouchers" }, cards.map(({ name, code, quotas, expires, qr }) => h("li", { "data-key": name },
       batch.title && h("strong", {}, batch.title),
       h("dl", {}, !model.combined && [h("dt", {}, t("voucher.name")), h("dd", { class: "mono" }, name)],
         h("dt", {}, t("voucher.code")), h("dd", { class: "mono" }, model.combined ? `${name}-${code}` : code)),
+      qrCode(qr, t("voucher.qr")),
       quotas.map((quota) => small(quotaText(quota))), expires && small(t("voucher.until", { day: day(expires) })))))];
 }
 
 function contents() {
   const { batches, details, cards } = model;
   if (details) {
-    return cards ? printout(details.batch, cards) : [detailsCard(details)];
+    return cards ? printout(details.batch, cards) : detailsCard(details);
   }
   return [batches && batchesCard(batches)];
 }
@@ -123,10 +127,7 @@ function create(plan) {
 
 /** @param {string} name empty for all */
 function revoke(name) {
-  form(name ? t("voucher.revoke-title", { name }) : t("voucher.revoke-all"), [h("p", {}, t("voucher.revoke-why"))], t("voucher.revoke"), async () => {
-    await send("DELETE", `${batchPath}/vouchers${name ? `/${encodeURIComponent(name)}` : ""}`);
-    await act(read);
-  });
+  confirmAction(name ? t("voucher.revoke-title", { name }) : t("voucher.revoke-all"), "voucher.revoke-why", "voucher.revoke", () => revokeNow(name));
 }
 
 function remove() {
@@ -136,22 +137,21 @@ function remove() {
   });
 }
 
-/** @type {(work: () => unknown) => Promise<void>} */
-const act = openListing({
-  title: "voucher.page", needs: "aaa.read", model, read, contents, searched: () => {},
+openListing({
+  title: () => model.details ? batchName(model.details.batch) : t("voucher.page"), needs: "aaa.read", read, contents,
   clicks: {
     create: () => create(),
-    plan: () => act(() => openLimits("group", null, async (name) => {
-      await act(read);
+    plan: () => attempt(() => openLimits("group", null, async (name) => {
+      await reload();
       if (model.plans.some((one) => one.name === name)) {
         create(name);
       }
     })),
-    cards: () => act(async () => { model.cards = await send("POST", `${batchPath}/printouts`); }),
+    cards: () => attempt(async () => { model.cards = await send("POST", `${batchPath}/printouts`); }),
     print: () => window.print(),
-    combine: () => act(() => { model.combined = !model.combined; }),
-    back: () => act(read),
-    export: () => act(() => download(`${batchPath}/codes`, "text/csv", `vouchers-${batchId}.csv`)),
+    combine: () => attempt(() => { model.combined = !model.combined; }),
+    back: () => reload(),
+    export: () => attempt(() => download(`${batchPath}/codes`, "text/csv", `vouchers-${batchId}.csv`)),
     revoke,
     delete: remove,
   },

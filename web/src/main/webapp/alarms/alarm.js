@@ -17,6 +17,7 @@ import { minute, t } from "../page/text.js";
  * @property {Sentence} why
  * @property {Sentence} effect
  * @property {Sentence} next
+ * @property {string | null} remedy
  * @property {string | null} hiddenBy
  * @property {{ by: string, comment: string, time: string, until: string | null } | null} note
  */

@@ -1,14 +1,20 @@
 // The Alarms page: every open alarm with its next step, to acknowledge or silence.
 
+import { instancesOf } from "../dashboard/health.js";
+import { letButtonsAct } from "../page/act.js";
 import { withCommands } from "../page/command.js";
+import { watchCopies } from "../page/copying.js";
 import { buttons, openDialog } from "../page/dialog.js";
-import { h, morph } from "../page/dom.js";
-import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
-import { linkTo } from "../page/headline.js";
-import { may } from "../page/me.js";
-import { ask, isSignedIn } from "../page/node.js";
+import { h } from "../page/dom.js";
+import { redraw } from "../page/frame.js";
+import { linkTo, operation, remedy } from "../page/headline.js";
+import { list } from "../page/list.js";
+import { attempt, get, openListing, small } from "../page/listing.js";
+import { hideWhatIsNotAllowed, may } from "../page/me.js";
+import { ask } from "../page/node.js";
 import { sign } from "../page/parts.js";
 import { request } from "../page/request.js";
+import { tabs } from "../page/tabs.js";
 import { clock, duration, number, said, t } from "../page/text.js";
 import { stateText, tone } from "./alarm.js";
 
@@ -18,8 +24,8 @@ const POLL_MILLIS = 2000;
 const MAX_COMMENT_LENGTH = 200;
 const SILENCE_HOURS = [1, 4, 12, 24, 72, 168, 720];
 
-/** @type {{ view: { time: string, alarms: Alarm[] } | null, silent: string | null, problem: string | null }} */
-const model = { view: null, silent: null, problem: null };
+/** @type {{ view: import("../dashboard/health.js").Cluster & { time: string } | null, cleared: object[], operation: null, copies: object }} */
+const model = { view: null, cleared: [], operation: null, copies: {} };
 
 /** @param {Alarm} alarm */
 function helpLink({ code }) {
@@ -38,9 +44,10 @@ function actions({ id, state }) {
 function card(alarm) {
   const seconds = Math.max(0, (Date.parse(model.view?.time ?? "") - Date.parse(alarm.since)) / 1000);
   const note = stateText(alarm);
+  const instance = model.view && instancesOf(model.view).find(({ name }) => name === alarm.instance);
   return h("section", { class: `banner ${alarm.state === "ACTIVE" ? tone(alarm) : "quiet"}`, id: `alarm-${alarm.id}`, "data-key": alarm.id },
     h("div", {},
-      h("p", { class: "severity" }, sign(tone(alarm)), t(`notice.${alarm.severity}`), " · ",
+      h("p", { class: "severity" }, sign(tone(alarm)), t(`severity.${tone(alarm)}`), " · ",
         t("page.since", { time: clock(alarm.since), span: duration(Math.floor(seconds)) })),
       h("h2", {}, said(alarm.what)),
       h("p", {}, withCommands(said(alarm.why))),
@@ -48,23 +55,31 @@ function card(alarm) {
       h("p", { class: "advice" }, withCommands(said(alarm.next))),
       note && h("p", {}, h("b", {}, note)),
       h("p", {}, alarm.instance && [linkTo(alarm.instance), " · "], helpLink(alarm))),
-    actions(alarm));
+    instance && remedy({ ...alarm, instance }), actions(alarm));
 }
 
-function draw() {
-  document.title = `${t("alarms.title")} – Understudy`;
-  if (!isSignedIn()) {
-    return;
-  }
+function clearedList() {
+  return list({
+    name: "cleared", title: "alarms.cleared", rows: model.cleared, about: t("alarms.cleared-about"),
+    columns: [
+      ["events.since", ({ alarm }) => h("time", { datetime: alarm.since }, clock(alarm.since))],
+      ["events.until", ({ cleared }) => h("time", { datetime: cleared }, clock(cleared))],
+      ["events.severity", ({ alarm }) => t(`severity.${tone(alarm)}`)], ["events.what", ({ alarm }) => [said(alarm.what), small(said(alarm.why))]],
+    ],
+  });
+}
+
+/** @param {boolean} stale */
+function contents(stale) {
   const alarms = model.view?.alarms ?? [];
   const hidden = alarms.filter((alarm) => alarm.hiddenBy);
-  morph(document.getElementById("all"), h("main", { id: "all" },
-    h("div", { class: "notes", role: "status" }, loadState(model)),
-    model.view && !model.silent && alarms.length === 0
-      && h("section", { class: "banner good", "data-key": "none" }, sign("good"), h("div", {}, h("h2", {}, t("alarms.none")))),
+  const open = h("div", { class: "notes" }, operation(model),
+    !stale && alarms.length === 0 && h("section", { class: "banner good", "data-key": "none" }, sign("good"), h("div", {}, h("h2", {}, t("alarms.none")))),
     alarms.filter((alarm) => !alarm.hiddenBy).map(card),
     hidden.length > 0 && h("details", { class: "card", "data-key": "hidden" },
-      h("summary", {}, t("alarms.consequences", { number: number(hidden.length) })), h("div", { class: "notes" }, hidden.map(card)))));
+      h("summary", {}, t("alarms.consequences", { number: number(hidden.length) })), h("div", { class: "notes" }, hidden.map(card))));
+  hideWhatIsNotAllowed(open);
+  return tabs(["open", "alarms.current", open], ["cleared", "alarms.cleared", clearedList()]);
 }
 
 /**
@@ -72,14 +87,8 @@ function draw() {
  * @param {string} action
  * @param {object} body
  */
-async function send(alarm, action, body) {
-  try {
-    model.view = await request("POST", `alarms/${alarm.id}/${action}`, body);
-    model.problem = null;
-  } catch (failed) {
-    model.problem = refused(failed);
-  }
-  draw();
+function send(alarm, action, body) {
+  attempt(() => request("POST", `alarms/${alarm.id}/${action}`, body).then(read));
 }
 
 /**
@@ -101,7 +110,7 @@ function askFirst(alarm, action) {
 
 document.addEventListener("click", ({ target }) => {
   if (target instanceof HTMLButtonElement && target.dataset.alarm) {
-    const alarm = model.view?.alarms.find((one) => one.id === target.value);
+    const alarm = model.view?.alarms?.find((one) => one.id === target.value);
     if (alarm && target.dataset.alarm === "resume") {
       send(alarm, "resume", {});
     } else if (alarm) {
@@ -111,18 +120,10 @@ document.addEventListener("click", ({ target }) => {
 });
 
 async function read() {
-  model.view = await ask("alarms");
+  model.view = await get("cluster");
+  model.cleared = await get("alarms/cleared");
 }
 
-async function poll() {
-  const refresh = () => readUntilAnswered({ model, read, draw });
-  await openPage({ entered: refresh, left: () => Object.assign(model, { view: null, problem: null }), draw });
-  for (;;) {
-    await pause(POLL_MILLIS);
-    if (isSignedIn() && !document.hidden) {
-      await refresh();
-    }
-  }
-}
-
-poll();
+openListing({ title: "alarms.title", needs: "cluster.read", read, contents, pollMillis: POLL_MILLIS });
+letButtonsAct({ model, draw: redraw });
+watchCopies({ model, ask, draw: redraw });

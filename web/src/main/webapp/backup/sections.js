@@ -2,9 +2,10 @@
 
 import { commandBlock, withCommands } from "../page/command.js";
 import { h } from "../page/dom.js";
+import { list } from "../page/list.js";
+import { small } from "../page/listing.js";
 import { may } from "../page/me.js";
-import { cell, head, sign } from "../page/parts.js";
-import { sortable } from "../page/sorting.js";
+import { sign } from "../page/parts.js";
 import { sortBy } from "../page/sortkey.js";
 import { both, bytes, has, minute, t } from "../page/text.js";
 import { headline } from "./status.js";
@@ -57,37 +58,27 @@ export function runNote({ kind, state, node, archive, bytes: size, totalBytes, s
 }
 
 /**
- * @param {Archive} archive
- * @param {boolean} busy
- * @param {boolean} downloading
- * @param {boolean} restorable
- */
-function row({ name, node, path, bytes: size, created, scheduled }, busy, downloading, restorable) {
-  return h("tr", { "data-key": `${node}/${name}` },
-    cell("clusterbackup.created", sortBy(created, both(created)), h("small", {}, t(scheduled ? "clusterbackup.scheduled" : "clusterbackup.manual"))),
-    cell("clusterbackup.file", name, h("small", {}, `${node}: ${path.endsWith(name) ? path.slice(0, -name.length) : path}`)),
-    cell("clusterbackup.size", sortBy(size, bytes(size))),
-    may("backup.manage") && cell("clusterbackup.actions", h("div", { class: "deeds" },
-      button("download", downloading ? "clusterbackup.downloading" : "clusterbackup.download", { class: "small", value: name, disabled: downloading }),
-      restorable && button("restore-archive", "clusterbackup.recover-open", { class: "small", value: name, disabled: busy }),
-      button("verify", "clusterbackup.verify-open", { class: "small quiet", value: name, disabled: busy }),
-      button("delete", "clusterbackup.delete-open", { class: "small quiet", value: name }))));
-}
-
-/**
  * @param {Archives} list
  * @param {boolean} busy
  * @param {Set<string>} downloads the names of the archives that are being downloaded
  * @param {boolean} restorable whether the cluster has a replicated database
  */
 export function archiveCard({ archives, unreachable, offSite }, busy, downloads, restorable) {
-  const columns = ["clusterbackup.created", "clusterbackup.file", "clusterbackup.size", ...may("backup.manage") ? ["clusterbackup.actions"] : []];
-  return h("section", { class: "card archives", "data-key": "archives", "aria-label": t("clusterbackup.archives") },
-    h("h2", {}, t("clusterbackup.archives")),
-    warningLines(unreachable.map((node) => t("clusterbackup.unreachable", { node }))),
-    h("p", { class: "label" }, offSite.length > 0 ? t("clusterbackup.off-site-count", { number: offSite.length, time: both(offSite[0].created) })
-      : t(archives.length === 0 ? "clusterbackup.no-archives" : "clusterbackup.off-site")),
-    archives.length > 0 && sortable(h("table", {}, head(...columns), h("tbody", {}, archives.map((archive) => row(archive, busy, downloads.has(archive.name), restorable))))));
+  return list({
+    name: "archives", title: "clusterbackup.archives", titled: true, rows: archives, key: ({ node, name }) => `${node}/${name}`, empty: "clusterbackup.no-archives",
+    about: [warningLines(unreachable.map((node) => t("clusterbackup.unreachable", { node }))), offSite.length > 0
+      ? t("clusterbackup.off-site-count", { number: offSite.length, time: both(offSite[0].created) }) : archives.length > 0 && t("clusterbackup.off-site")],
+    columns: [
+      ["clusterbackup.created", ({ created, scheduled }) => [sortBy(created, both(created)), small(t(scheduled ? "clusterbackup.scheduled" : "clusterbackup.manual"))]],
+      ["clusterbackup.file", ({ name, node, path }) => [name, small(`${node}: ${path.endsWith(name) ? path.slice(0, -name.length) : path}`, "print")]],
+      ["clusterbackup.size", (one) => [sortBy(one.bytes, bytes(one.bytes)), downloads.has(one.name) && small(t("clusterbackup.downloading"))]],
+    ],
+    menu: may("backup.manage") && (({ name: value }) => [
+      button("download", "clusterbackup.download", { value, disabled: downloads.has(value) }),
+      restorable && button("restore-archive", "clusterbackup.recover-open", { value, disabled: busy }),
+      button("verify", "clusterbackup.verify-open", { value, disabled: busy }), button("delete", "clusterbackup.delete-open", { value }),
+    ]),
+  });
 }
 
 /**

@@ -7,14 +7,14 @@ import { hint, state } from "./format.js";
 
 /** @typedef {import("../alarms/alarm.js").Alarm} Alarm */
 
-const MAX_SHOWN = 5;
+const MAX_SHOWN = 3;
 
 /** @param {Alarm} alarm */
 function line(alarm) {
   return h("li", { "data-key": alarm.id },
     h("time", { datetime: alarm.since }, clock(alarm.since)),
-    state(tone(alarm), t(`notice.${alarm.severity}`)),
-    h("span", {}, said(alarm.what), " ", h("small", {}, stateText(alarm))));
+    state(tone(alarm), t(`severity.${tone(alarm)}`)),
+    h("span", { title: said(alarm.what) }, said(alarm.what), " ", h("small", {}, stateText(alarm))));
 }
 
 /** @param {{ groups: unknown, alarms?: Alarm[] }} cluster */
@@ -27,4 +27,4 @@ function list({ alarms = [] }) {
 }
 
 /** @type {import("./panels.js").Panel} */
-export const ALARMS_PANEL = { name: "alarms", sources: ["cluster"], page: "alarms.html", content: ({ cluster }) => cluster && { above: list(cluster) } };
+export const ALARMS_PANEL = { name: "alarms", sources: ["cluster"], page: "alarms.html", content: ({ cluster }) => cluster && list(cluster) };

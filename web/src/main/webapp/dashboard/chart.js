@@ -12,7 +12,7 @@ import { h } from "../page/dom.js";
  * @typedef {object} ChartData
  * @property {"bar" | "line"} type
  * @property {string} description
- * @property {boolean} [titled] whether the description is shown above it
+ * @property {{ index: number, text: string }[]} [marks] vertical lines, with a text in the tooltip
  * @property {string[]} labels
  * @property {Series[]} series
  * @property {(value: number) => string} format
@@ -29,16 +29,36 @@ const library = () => import(LIBRARY).then(() => Reflect.get(globalThis, "Chart"
 /** @param {string} name */
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
+const MARKS = {
+  id: "marks",
+  /**
+   * @param {{ ctx: CanvasRenderingContext2D, chartArea: DOMRect, scales: { x: { getPixelForValue(index: number): number } } }} chart
+   * @param {unknown} event
+   * @param {{ indexes: number[] }} options
+   */
+  afterDatasetsDraw({ ctx, chartArea, scales }, event, { indexes }) {
+    ctx.save();
+    ctx.fillStyle = colour("--warn");
+    for (const index of indexes) {
+      ctx.fill(new Path2D(`M${scales.x.getPixelForValue(index) - 5} ${chartArea.top}h10l-4.5 7V${chartArea.bottom}h-1V${chartArea.top + 7}z`));
+    }
+    ctx.restore();
+  },
+};
+
 /** @param {ChartData} chart */
-function configuration({ type, description, titled, labels, series, format, leastMaximum }) {
+function configuration({ type, marks = [], labels, series, format, leastMaximum }) {
   const text = colour("--soft");
   /** @param {{ datasetIndex: number, raw: number }} point */
   const label = ({ datasetIndex, raw }) => {
     const one = series[datasetIndex];
     return `${one.label}: ${one.background ? `${Math.round(raw)} %` : format(raw)}`;
   };
+  /** @param {{ dataIndex: number }[]} points */
+  const footer = ([point]) => marks.filter(({ index }) => index === point?.dataIndex).map((one) => one.text);
   return {
     type,
+    plugins: [MARKS],
     data: {
       labels,
       datasets: series.map((one) => ({
@@ -53,9 +73,9 @@ function configuration({ type, description, titled, labels, series, format, leas
       maintainAspectRatio: false,
       interaction: { mode: "index", intersect: false },
       plugins: {
-        title: { display: titled === true, text: description, align: "start", color: colour("--ink") },
+        marks: { indexes: marks.map(({ index }) => index) },
         legend: { position: "bottom", onClick: null, labels: { color: text, boxWidth: 12 } },
-        tooltip: { callbacks: { label } },
+        tooltip: { callbacks: { label, footer } },
       },
       scales: {
         x: { stacked: true, grid: { display: false }, ticks: { color: text, maxRotation: 0, autoSkipPadding: 12, maxTicksLimit: 6 } },

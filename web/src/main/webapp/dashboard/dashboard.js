@@ -4,10 +4,8 @@ import { h, morph } from "../page/dom.js";
 import { pause, refused } from "../page/frame.js";
 import { Refusal, ask, isSignedIn } from "../page/node.js";
 import { t } from "../page/text.js";
-import { createChart } from "./chart.js";
 import { hint, state } from "./format.js";
 import { instancesOf } from "./health.js";
-import { HOST_PERIODS } from "./hosts.js";
 import { PANELS } from "./panels.js";
 import { reportPath } from "./uptime.js";
 
@@ -40,29 +38,17 @@ function readCopies({ cluster }) {
   return Promise.all(instances.map((one) => get(`instances/${encodeURIComponent(one.name)}/copies`)));
 }
 
-let hostHours = HOST_PERIODS[0];
-
-/** @returns {Promise<import("./hosts.js").HostHistory>} */
-async function readHosts() {
-  const hours = hostHours;
-  const history = await get(`dashboard/hosts?hours=${hours}`);
-  return hours === hostHours ? { ...history, hours } : readHosts();
-}
-
 /** @type {Source[]} */
 const SOURCES = [
   { name: "cluster", seconds: 3, read: () => get("cluster") },
-  { name: "availability", seconds: 10, read: () => get(reportPath({ limit: "3" })) },
-  { name: "hosts", seconds: 30, read: readHosts },
-  { name: "lag", seconds: 30, read: () => get("dashboard/replication-lag") },
-  { name: "logins", seconds: 20, needs: "aaa.read", part: "aaa", read: () => get("dashboard/logins") },
+  { name: "availability", seconds: 10, read: () => get(reportPath({ limit: "0" })) },
   { name: "backup", seconds: 30, read: () => get("cluster-backup") },
   { name: "copies", seconds: 30, after: "cluster", read: readCopies },
   { name: "certificates", seconds: 120, read: () => get("certificates") },
   { name: "services", seconds: 120, read: () => get("services") },
   { name: "licences", seconds: 120, needs: "licences.read", part: "licences", read: () => get("dashboard/licences") },
   { name: "pairLicences", seconds: 120, needs: "licences.server", part: "licences", read: () => get("licences/pair") },
-  { name: "events", seconds: 5, read: () => get("events?limit=6") },
+  { name: "events", seconds: 5, read: () => get("events?limit=4") },
 ];
 
 /** What one signed-in user has been shown. */
@@ -85,14 +71,11 @@ function isAbsent(failed) {
 
 /** @param {import("./panels.js").Panel} panel */
 function createPanel(panel) {
-  const [heading, above, below] = ["h2", "div", "div"].map((tag) => h(tag, {}));
+  const [heading, body] = ["h2", "div"].map((tag) => h(tag, {}));
   const toggle = h("button", { type: "button", class: "quiet dash-toggle", "aria-expanded": "false" });
   toggle.addEventListener("click", () => toggle.setAttribute("aria-expanded", String(toggle.getAttribute("aria-expanded") === "false")));
-  const chartArea = h("div", { class: "dash-charts" });
-  /** @type {ReturnType<typeof createChart>[]} */
-  const charts = [];
-  const element = h("section", { id: `dashboard-${panel.name}`, class: "card dash-panel", hidden: true },
-    heading, panel.folded && toggle, above, chartArea, below);
+  const element = h("section", { id: `dashboard-${panel.name}`, class: "card dash-panel tile", hidden: true },
+    heading, panel.folded && toggle, body);
   /** @param {ReturnType<typeof newModel>} model */
   function draw({ data, errors }) {
     const content = panel.content(data) || null;
@@ -102,21 +85,12 @@ function createPanel(panel) {
     element.hidden = !content && !error && !loading;
     toggle.setAttribute("aria-label", title);
     morph(heading, h("h2", {}, !element.hidden && (panel.page ? h("a", { href: panel.page }, title) : title)));
-    morph(above, h("div", {},
+    morph(body, h("div", {},
       error && h("p", { "data-key": "error" }, state("warn", t(content ? "dashboard.stale" : "dashboard.failed", { why: error }))),
       loading && hint(t("dashboard.loading")),
-      content?.above));
-    morph(below, h("div", {}, content?.below));
-    while (charts.length < (content?.charts?.length ?? 0)) {
-      const chart = createChart();
-      charts.push(chart);
-      chartArea.append(chart.element);
-    }
-    charts.forEach((chart, i) => chart.draw(content?.charts?.[i]));
+      content));
   }
-  /** @param {string} source */
-  const dependsOn = (source) => !panel.large || ["session", ...panel.sources].includes(source);
-  return { element, draw, dependsOn };
+  return { element, draw };
 }
 
 /**
@@ -124,9 +98,8 @@ function createPanel(panel) {
  * @param {HTMLElement} container
  */
 export function mountDashboard(container) {
-  document.head.append(h("link", { rel: "stylesheet", href: new URL("./dashboard.css", import.meta.url).href }));
   const panels = PANELS.map(createPanel);
-  container.replaceChildren(h("div", { class: "dash-grid" }, panels.map((panel) => panel.element)));
+  container.replaceChildren(...panels.map((panel) => panel.element));
   let model = newModel();
   const draw = () => panels.forEach((panel) => panel.draw(model));
 
@@ -153,7 +126,7 @@ export function mountDashboard(container) {
     const now = performance.now();
     const wait = into.errors.has(name) ? RETRY_SECONDS * 1000 : Math.max(seconds * 1000, (now - started) * PAUSE_PER_ANSWER_TIME);
     into.dueAt.set(name, now + wait);
-    panels.filter((panel) => panel.dependsOn(name)).forEach((panel) => panel.draw(model));
+    draw();
   }
 
   /** @param {Source} source */
@@ -186,14 +159,6 @@ export function mountDashboard(container) {
     }
   }
 
-  container.addEventListener("click", ({ target }) => {
-    if (target instanceof HTMLElement && target.dataset.hours) {
-      hostHours = target.dataset.hours;
-      model.dueAt.delete("hosts");
-      SOURCES.forEach(refreshSource);
-    }
-  });
   new MutationObserver(draw).observe(document.documentElement, { attributeFilter: ["lang"] });
-  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
   poll();
 }

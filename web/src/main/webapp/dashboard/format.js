@@ -13,6 +13,18 @@ export function table(columns, rows) {
     h("tbody", {}, rows.map((row) => h("tr", {}, row.map((value, i) => cell(columns[i], value))))));
 }
 
+const TILE_ROWS = 2;
+
+/**
+ * Returns as many pairs of name and state as fit on a tile, those with a problem first.
+ * @param {unknown[][]} rows
+ */
+export function tileRows(rows) {
+  const rank = (/** @type {HTMLElement} */ item) => [".alarm", ".warn", ".busy, .quiet", "*"].findIndex((tone) => item.querySelector(tone));
+  const items = rows.map(([name, value]) => h("li", {}, h("span", {}, name), h("span", {}, value))).sort((a, b) => rank(a) - rank(b));
+  return [h("ul", { class: "tile-rows" }, items.slice(0, TILE_ROWS)), rows.length > TILE_ROWS && hint(t("alarms.more", { number: number(rows.length - TILE_ROWS) }))];
+}
+
 /**
  * Returns the values of a chart as a folded table.
  * @param {string[]} columns

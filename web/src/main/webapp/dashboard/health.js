@@ -1,11 +1,12 @@
 // The dashboard's views of the present state: services by node, and replicas.
 
 import { h } from "../page/dom.js";
+import { stoppedTone } from "../page/situation.js";
 import { bytes, duration, message, number, t, word } from "../page/text.js";
-import { hint, labelledTable, state, table } from "./format.js";
+import { hint, labelledTable, state, tileRows } from "./format.js";
 
 /**
- * @typedef {{ name: string, node: string, condition: string, problem: string | null }} Service
+ * @typedef {{ name: string, node: string, condition: string, critical: boolean, byHand: boolean, mode: string | null, problem: string | null }} Service
  * @typedef {{ name: string, node: string, role: string, lagBytes: number | null, resyncPercent: number | null, problem: string | null }} Database
  * @typedef {{ path: string, node: string, role: string, current: boolean, lagSeconds: number | null }} Directory
  * @typedef {object} Instance
@@ -23,7 +24,7 @@ import { hint, labelledTable, state, table } from "./format.js";
  * @typedef {{ tone: string, text: string, problem?: string | null }} Health
  */
 
-const MAX_ROWS = 12;
+const MAX_ROWS = 6;
 /** @type {Record<string, string>} */
 const TONES = {
   RUNNING: "good", PRIMARY: "good", STANDBY: "good", STARTING: "busy", RESYNCING: "busy", FROZEN: "alarm", DOWN: "alarm", FAILED: "alarm",
@@ -73,7 +74,7 @@ export function alarmTone(cluster, matches) {
 function healthOf(cluster, instance, part) {
   const [kind, name] = "condition" in part ? ["condition", part.condition] : ["role", part.role];
   const raised = alarmTone(cluster, (alarm) => alarm.instance === instance.name && alarm.object === part.name && alarm.node === part.node);
-  return { tone: raised ?? TONES[name] ?? "quiet", text: word(kind, name), problem: message(part) };
+  return { tone: ("condition" in part && stoppedTone(instance, part) || raised) ?? TONES[name] ?? "quiet", text: word(kind, name), problem: message(part) };
 }
 
 /**
@@ -101,7 +102,7 @@ export function healthTable(cluster) {
       });
       return {
         tones: states.map((one) => one?.tone ?? "quiet"),
-        cells: [title(instance, name), ...states.map((one) => one ? [state(one.tone, one.text), one.problem && hint(one.problem)] : "–")],
+        cells: [title(instance, name), ...states.map((one) => one ? h("span", { title: one.problem }, state(one.tone, one.text)) : "–")],
       };
     })));
   if (rows.length === 0) {
@@ -142,9 +143,7 @@ export function replicaTable(cluster) {
     const directories = instance.files.filter((one) => one.role === "PRIMARY").map((one) => ({
       name: one.path, tone: one.current ? "good" : "quiet", text: one.lagSeconds === null ? t("availability.unknown") : duration(one.lagSeconds),
     }));
-    // In a long list, what is not in sync comes first.
-    return [...databases, ...directories].map(({ name, tone, text }) => ({ tones: [tone === "quiet" ? "busy" : tone], cells: [title(instance, name), state(tone, text)] }));
+    return [...databases, ...directories].map(({ name, tone, text }) => [title(instance, name), state(tone, text)]);
   });
-  const { shown, more } = worstRows(rows);
-  return rows.length > 0 && [table(["dashboard.data", "dashboard.lag-now"], shown), more];
+  return rows.length > 0 && tileRows(rows);
 }

@@ -1,15 +1,12 @@
-// The dashboard's graphs of CPU, memory, disks and database connections.
+// The charts of CPU, memory, disks and database connections.
 
-import { h } from "../page/dom.js";
 import { number, t } from "../page/text.js";
-import { dayAndTime, foldedValues, hint, labelledTable, timeOfDay } from "./format.js";
 
 /**
  * @typedef {{ node: string, metric: string, object: string | null, values: (number | null)[] }} HostSeries
- * @typedef {{ hours: string, times: string[], series: HostSeries[] }} HostHistory
+ * @typedef {{ times: string[], series: HostSeries[] }} HostHistory
  */
 
-export const HOST_PERIODS = ["1", "24", "168"];
 const METRICS = ["CPU", "MEMORY", "DISK", "CONNECTIONS"];
 const NODE_COLOURS = ["--busy", "--ink", "--soft"];
 const DASHES = [[], [6, 3], [2, 2]];
@@ -42,7 +39,7 @@ function chartOf(metric, labels, all) {
   const objects = [...new Set(lines.map((one) => one.object))];
   const isCount = metric === "CONNECTIONS";
   return {
-    type: "line", titled: true, description: t(`dashboard.metric-${metric}`), labels,
+    type: "line", description: t(`dashboard.metric-${metric}`), labels,
     series: lines.map((one) => ({
       label: lineLabel(one, all), values: one.values,
       colour: NODE_COLOURS[nodes.indexOf(one.node) % NODE_COLOURS.length], dash: DASHES[objects.indexOf(one.object) % DASHES.length],
@@ -54,19 +51,11 @@ function chartOf(metric, labels, all) {
 
 /**
  * @param {HostHistory} history
- * @returns {import("./panels.js").Content}
+ * @param {string[]} axis the times of all charts
+ * @param {string[]} labels
  */
-export function hostGraphs({ hours, times, series }) {
-  const labels = times.map(hours === HOST_PERIODS[0] ? timeOfDay : dayAndTime);
-  const charts = METRICS.map((metric) => chartOf(metric, labels, series)).filter((chart) => chart.series.length > 0);
-  const columns = charts.flatMap((chart) => chart.series.map((line) => ({
-    heading: `${chart.description}: ${line.label}`, cells: line.values.map((value) => value === null ? "–" : chart.format(value)),
-  })));
-  return {
-    above: h("p", { class: "dash-periods" }, HOST_PERIODS.map((period) =>
-      h("button", { type: "button", class: "quiet", "data-hours": period, "aria-pressed": String(period === hours) }, t(`dashboard.period-${period}`)))),
-    charts,
-    below: charts.length === 0 ? hint(t("availability.no-records")) : foldedValues(labelledTable(
-      [t("dashboard.time"), ...columns.map((one) => one.heading)], labels.map((time, i) => [time, ...columns.map((one) => one.cells[i])]))),
-  };
+export function hostCharts({ times, series }, axis, labels) {
+  const positions = axis.map((time) => times.indexOf(time));
+  const aligned = series.map((one) => ({ ...one, values: positions.map((position) => one.values[position] ?? null) }));
+  return METRICS.map((metric) => chartOf(metric, labels, aligned)).filter((chart) => chart.series.length > 0);
 }

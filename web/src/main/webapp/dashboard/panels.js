@@ -1,26 +1,18 @@
 // The dashboard's panels. Each turns the data into content, or into nothing if it does not apply.
 
-import { inShort } from "../aaa/reasons.js";
 import { h } from "../page/dom.js";
 import { eventBadge, eventText } from "../page/event.js";
-import { both, bytes, clock, duration, number, t } from "../page/text.js";
+import { both, clock, duration, number, t } from "../page/text.js";
 import { ALARMS_PANEL } from "./alarms.js";
-import { chartTable, formatTime, hint, state, table, timeOfDay } from "./format.js";
+import { formatTime, hint, state, tileRows } from "./format.js";
 import { alarmTone, healthTable, replicaTable } from "./health.js";
-import { hostGraphs } from "./hosts.js";
-import { downtimeChart, downtimeTable, outageTable, summary } from "./uptime.js";
+import { figures } from "./uptime.js";
 
 /**
- * @typedef {object} Logins
- * @property {{ time: string, accepted: number, rejected: number }[]} minutes
- * @property {{ reason: object, times: number, users: number }[]} rejections
  * @typedef {{ instance: string, databases: { name: string, level: string, ageSeconds: number | null }[] }} Copies
  * @typedef {object} Data
  * @property {import("./health.js").Cluster} [cluster]
  * @property {import("./uptime.js").Report} [availability]
- * @property {{ time: string, bytes: number | null }[]} [lag]
- * @property {import("./hosts.js").HostHistory} [hosts]
- * @property {Logins} [logins]
  * @property {import("../backup/status.js").Status} [backup]
  * @property {Copies[]} [copies]
  * @property {{ node: string, until: string | null, daysLeft: number | null }[]} [certificates]
@@ -28,14 +20,12 @@ import { downtimeChart, downtimeTable, outageTable, summary } from "./uptime.js"
  * @property {{ name: string, product: string, account: string, ends: string, daysLeft: number }[]} [licences]
  * @property {{ activations: { node: string, product: string, ends: string | null }[] }} [pairLicences]
  * @property {{ number: number, time: string }[]} [events]
- * @typedef {{ above: unknown, charts?: (import("./chart.js").ChartData | null)[], below?: unknown }} Content
  * @typedef {object} Panel
  * @property {string} name
  * @property {(keyof Data)[]} sources
  * @property {boolean} [folded] whether a phone shows only its title at first
- * @property {boolean} [large] whether it is redrawn only for its own sources
  * @property {string} [page] where the details are
- * @property {(data: Data) => Content | false | undefined} content
+ * @property {(data: Data) => unknown} content
  */
 
 /** The same as the node's, which selects the entitlements. */
@@ -51,63 +41,13 @@ const DAY_MILLIS = 86400000;
 const marked = (tone, text) => tone ? state(tone, text) : text;
 
 /** @param {Data} data */
-function availability({ availability: report }) {
-  return report && { above: summary(report), charts: [downtimeChart(report)], below: [report.outages.length > 0 && outageTable(report), downtimeTable(report)] };
-}
-
-/**
- * @param {Data} data
- * @returns {Content | false | undefined}
- */
-function replication({ cluster, lag: hour = [] }) {
-  const replicas = cluster && replicaTable(cluster);
-  if (!replicas || hour.every((one) => one.bytes === null)) {
-    return replicas && { above: replicas };
-  }
-  const lag = hour.slice(hour.findIndex((one) => one.bytes !== null));
-  const labels = lag.map((one) => timeOfDay(one.time));
-  const label = t("dashboard.lag-chart");
-  return {
-    above: replicas,
-    charts: [{ type: "line", description: label, labels, series: [{ label, colour: "--busy", values: lag.map((one) => one.bytes) }], format: bytes, leastMaximum: 1000 }],
-    below: chartTable(["dashboard.time", "dashboard.lag"], lag.map((one, i) => [labels[i], one.bytes === null ? t("availability.unknown") : bytes(one.bytes)])),
-  };
-}
-
-/**
- * @param {Data} data
- * @returns {Content | undefined}
- */
-function logins({ logins: activity }) {
-  if (!activity) {
-    return undefined;
-  }
-  const labels = activity.minutes.map((one) => timeOfDay(one.time));
-  const accepted = activity.minutes.map((one) => one.accepted);
-  const rejected = activity.minutes.map((one) => one.rejected);
-  /** @param {number[]} counts */
-  const sum = (counts) => number(counts.reduce((a, b) => a + b, 0));
-  const totals = t("dashboard.login-totals", { accepted: sum(accepted), rejected: sum(rejected) });
-  return {
-    above: hint(totals),
-    charts: [{
-      type: "bar", description: totals, labels, format: (value) => number(value), leastMaximum: 4,
-      series: [{ label: t("dashboard.accepted"), colour: "--busy", values: accepted }, { label: t("dashboard.rejected"), colour: "--warn", values: rejected }],
-    }],
-    below: [
-      activity.rejections.length > 0 && table(["dashboard.reject-reason", "dashboard.rejected", "dashboard.users"],
-        activity.rejections.map((one) => [inShort(one.reason), number(one.times), number(one.users)])),
-      chartTable(["dashboard.time", "dashboard.accepted", "dashboard.rejected"], labels.map((time, i) => [time, number(accepted[i]), number(rejected[i])])),
-    ],
-  };
-}
-
-/** @param {Data} data */
 function backups({ cluster, backup, copies = [] }) {
   const last = backup?.lastSuccess;
+  // Without a schedule there is no alarm.
+  const neglected = backup && !backup.scheduled && ["NONE", "OLD"].includes(backup.state) ? "warn" : undefined;
   const rows = [
     ...(backup ? [[t("dashboard.cluster-backup"), [
-      marked(alarmTone(cluster, ({ code }) => /^CLUSTER_(BACKUP|DRILL)_/.test(code)), t(`dashboard.backup-${backup.state}`)), last && hint(both(last.ended ?? last.started)),
+      marked(alarmTone(cluster, ({ code }) => /^CLUSTER_(BACKUP|DRILL)_/.test(code)) ?? neglected, t(`dashboard.backup-${backup.state}`)), last && hint(both(last.ended ?? last.started)),
     ]]] : []),
     ...copies.flatMap(({ instance, databases }) => databases.map((one) => [`${instance}/${one.name}`, [
       marked(alarmTone(cluster, (alarm) => alarm.code.startsWith("COPY_") && alarm.instance === instance && alarm.object === one.name),
@@ -115,7 +55,7 @@ function backups({ cluster, backup, copies = [] }) {
       one.ageSeconds !== null && hint(t("dashboard.backup-age", { age: duration(one.ageSeconds) })),
     ]])),
   ];
-  return rows.length > 0 && { above: table(["dashboard.data", "dashboard.status"], rows) };
+  return rows.length > 0 && tileRows(rows);
 }
 
 /** @param {Data} data */
@@ -140,31 +80,23 @@ function expiry({ cluster, certificates, services, licences, pairLicences }) {
   ].sort((a, b) => a.daysLeft - b.daysLeft);
   /** @param {number} days */
   const left = (days) => days < 0 ? t("dashboard.expired") : t("dashboard.days-left", { number: number(days) });
-  return (rows.length > 0 || licences !== undefined) && {
-    above: [
-      rows.length > 0 && table(["dashboard.name", "dashboard.expires"], rows.map((one) => [one.name, [marked(one.tone, left(one.daysLeft)), hint(one.date)]])),
-      licences?.length === 0 && hint(t("dashboard.no-licence-expires", { number: number(NOTICE_DAYS) })),
-    ],
-  };
+  return rows.length > 0 && tileRows(rows.map((one) => [one.name, h("span", { title: one.date }, marked(one.tone, left(one.daysLeft)))]));
 }
 
 /** @param {Data} data */
 function recentEvents({ events }) {
-  return events && {
-    above: events.length === 0 ? hint(t("dashboard.no-events")) : h("ol", { class: "dash-events" }, [...events].reverse().map((event) =>
-      h("li", { "data-key": event.number }, h("time", { datetime: event.time }, clock(event.time)), eventBadge(event), h("span", {}, eventText(event))))),
-  };
+  return events && (events.length === 0 ? hint(t("dashboard.no-events"))
+    : h("ol", { class: "dash-events" }, [...events].reverse().map((event) => h("li", { "data-key": event.number },
+      h("time", { datetime: event.time }, clock(event.time)), eventBadge(event), h("span", { title: eventText(event) }, eventText(event))))));
 }
 
 /** @type {Panel[]} */
 export const PANELS = [
-  ALARMS_PANEL,
-  { name: "events", sources: ["events"], page: "events.html", content: recentEvents },
-  { name: "health", folded: true, sources: ["cluster"], content: ({ cluster }) => cluster && { above: healthTable(cluster) } },
-  { name: "availability", folded: true, sources: ["availability"], page: "availability.html", content: availability },
-  { name: "hosts", folded: true, large: true, sources: ["hosts"], content: ({ hosts }) => hosts && hostGraphs(hosts) },
-  { name: "replication", folded: true, sources: ["lag"], content: replication },
-  { name: "logins", folded: true, sources: ["logins"], page: "aaa/logins.html", content: logins },
-  { name: "backups", folded: true, sources: ["backup", "copies"], page: "cluster-backup.html", content: backups },
+  { name: "health", folded: true, sources: ["cluster"], page: "services.html", content: ({ cluster }) => cluster && healthTable(cluster) },
+  { name: "replication", folded: true, sources: [], page: "charts.html", content: ({ cluster }) => cluster && replicaTable(cluster) },
+  { name: "backups", sources: ["backup", "copies"], page: "cluster-backup.html", content: backups },
+  { name: "availability", folded: true, sources: ["availability"], page: "availability.html", content: ({ availability }) => availability && figures(availability) },
   { name: "expiry", folded: true, sources: ["certificates", "services", "licences", "pairLicences"], page: "certificates.html", content: expiry },
+  { name: "events", sources: ["events"], page: "events.html", content: recentEvents },
+  ALARMS_PANEL,
 ];

@@ -57,21 +57,30 @@ export function reportPath(query) {
 const percent = (uptime) => uptime.percent === null ? t("availability.unknown") : `${number(uptime.percent, 3)} %`;
 
 /** @param {Report} report */
-export function summary({ total, outageCount, instances, missingNodes }) {
+export function figures({ total, outageCount }) {
   const recorded = total.upMillis + total.downMillis;
-  const share = Math.floor(1000 * recorded / (recorded + total.unknownMillis)) / 10;
   return [
     h("dl", { class: "dash-figures" }, [
       ["availability.percent", percent(total)],
       ["availability.outages", recorded > 0 ? number(outageCount) : "–"],
       ["availability.down", recorded > 0 ? span(total.downMillis) : "–"],
     ].map(([label, value]) => h("div", {}, h("dt", {}, t(label)), h("dd", {}, value)))),
-    recorded === 0 ? hint(t("availability.no-records"))
-      : total.unknownMillis > 0 && hint(t("availability.partial", { percent: share > 0 ? number(share, 1) : `< ${number(0.1, 1)}` })),
+    recorded === 0 ? hint(t("availability.no-records")) : total.unknownMillis > 0 && hint(t("availability.recorded", { time: span(recorded) })),
+  ];
+}
+
+/** @param {Report} report */
+export function summary(report) {
+  const { instances, missingNodes } = report;
+  return [
+    figures(report),
     instances.length > 1 && hint(t("availability.summed", { number: number(instances.length) })),
     missingNodes.length > 0 && h("p", {}, state("warn", t("availability.missing", { nodes: missingNodes.join(", ") }))),
   ];
 }
+
+/** @param {string} service */
+const serviceName = (service) => service.replace(/(.*)@vip$/, (whole, name) => t("availability.at-address", { name }));
 
 /**
  * Returns the parts of the recorded time: days, or shorter ones while there are few days.
@@ -122,7 +131,7 @@ export function downtimeTable(report) {
 /** @param {Report} report */
 export function serviceTable({ services }) {
   return table(["availability.service", ...UPTIME_COLUMNS, "availability.outages"],
-    services.map((one) => [`${one.instance} / ${one.service}`, ...uptimeCells(one.uptime), number(one.outages)]));
+    services.map((one) => [`${one.instance} / ${serviceName(one.service)}`, ...uptimeCells(one.uptime), number(one.outages)]));
 }
 
 /** @param {Report} report */
@@ -144,7 +153,7 @@ export function outageTable({ outages, total }) {
     return hint(t(total.percent === null ? "availability.no-records" : "availability.no-outages"));
   }
   return table(["availability.start", "dashboard.instance", "availability.duration", "availability.cause"], outages.map((one) => [
-    sortBy(one.from, dateAndTime(one.from)), [one.instance, one.services.length > 0 && hint(one.services.join(", "))],
+    sortBy(one.from, dateAndTime(one.from)), [one.instance, one.services.length > 0 && hint(one.services.map(serviceName).join(", "))],
     [sortBy(one.millis, span(one.millis)), one.to === null && h("div", {}, state("alarm", t("availability.ongoing")))], cause(one),
   ]));
 }

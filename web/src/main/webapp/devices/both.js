@@ -4,10 +4,12 @@
 import { h, morph } from "../page/dom.js";
 import { $, form, query, send } from "../page/form.js";
 import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
+import { list } from "../page/list.js";
+import { link } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { cell, head, sign } from "../page/parts.js";
-import { sortable, sortableIfComplete } from "../page/sorting.js";
+import { sortableIfComplete } from "../page/sorting.js";
 import { sortBy } from "../page/sortkey.js";
 import { minute, number, t } from "../page/text.js";
 import { findings, offerSchemes, onSchemeChosen, warningsOf } from "./findings.js";
@@ -76,13 +78,14 @@ function differences() {
 }
 
 function history() {
-  return model.jobs.length > 0 && h("section", { class: "card", "data-key": "history", "aria-label": t("devices.history") },
-    h("h2", {}, t("devices.history")),
-    sortable(h("table", {}, head("devices.when", "devices.what", "devices.who", "devices.result"),
-      h("tbody", {}, model.jobs.map((one) => h("tr", { "data-key": `j${one.id}` },
-        cell("devices.when", sortBy(one.made, minute(one.made))), cell("devices.what", h("a", { href: query("both.html", { job: one.id }) }, jobTitle(one))),
-        cell("devices.who", one.who || t("devices.by-itself")),
-        cell("devices.result", t(one.ended ? "devices.ended" : "devices.under-way", { good: number(one.good), failed: number(one.failed), left: number(one.left) }))))))));
+  return model.jobs.length > 0 && list({
+    name: "jobs", title: "devices.history", titled: true, rows: model.jobs,
+    columns: [
+      ["devices.when", (one) => sortBy(one.made, minute(one.made))], ["devices.what", (one) => link("devices/both", { job: one.id }, jobTitle(one))],
+      ["devices.who", (one) => one.who || t("devices.by-itself")],
+      ["devices.result", (one) => t(one.ended ? "devices.ended" : "devices.under-way", { good: number(one.good), failed: number(one.failed), left: number(one.left) })],
+    ],
+  });
 }
 
 // An import takes all or none, so it has no networks, no addresses of IPv6, and none twice.

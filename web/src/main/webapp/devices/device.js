@@ -2,13 +2,15 @@
 
 import { h } from "../page/dom.js";
 import { form, query, send } from "../page/form.js";
-import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
+import { list } from "../page/list.js";
+import { attempt, openListing } from "../page/listing.js";
 import { may } from "../page/me.js";
-import { ask, isSignedIn } from "../page/node.js";
-import { cell, head } from "../page/parts.js";
-import { sortable } from "../page/sorting.js";
+import { ask } from "../page/node.js";
 import { sortBy } from "../page/sortkey.js";
+import { objectBar, tabs } from "../page/tabs.js";
 import { minute, t } from "../page/text.js";
+import { setParameters } from "../page/urlstate.js";
+import { deviceButtons, onDeviceButtons, readCatalogue } from "./deviceform.js";
 import { findings, offerSchemes, onSchemeChosen, warningsOf } from "./findings.js";
 import { state } from "./words.js";
 
@@ -24,9 +26,9 @@ const path = `devices/${encodeURIComponent(wanted.get("id") ?? "0")}`;
 
 /**
  * @type {{ device: import("./findings.js").Device | null, versions: Version[], shown: Shown | null,
- *   check: string | null, silent: string | null, problem: string | null }}
+ *   check: string | null }}
  */
-const model = { device: null, versions: [], shown: null, check: wanted.get("check"), silent: null, problem: null };
+const model = { device: null, versions: [], shown: null, check: wanted.get("check") };
 
 /** @param {string} below */
 const get = (below) => ask(path + below, {}, TIMEOUT_MILLIS);
@@ -37,9 +39,9 @@ const diff = (to, from) => get(query(`/configurations/${to}/diff`, { from }));
 async function read() {
   if (model.check && (await ask(`devices/jobs/${encodeURIComponent(model.check)}`, {}, TIMEOUT_MILLIS)).job.ended) {
     model.check = null;
-    history.replaceState(null, "", query("device.html", { id: wanted.get("id") }));
+    setParameters({ check: "" });
   }
-  [model.device, model.versions] = await Promise.all([get(""), get("/configurations")]);
+  [model.device, model.versions] = await Promise.all([get(""), get("/configurations"), readCatalogue()]);
   const latest = model.versions.find((one) => one.changed) ?? model.versions[0];
   model.shown = latest && may("devices.history") ? await diff(latest.id) : null;
 }
@@ -60,27 +62,14 @@ function summary(device) {
     ]);
 }
 
-/** Reads the device, and again until the check that the page waits for has ended. */
-async function watch() {
-  await readUntilAnswered({ model, read, draw });
-  while (model.check && isSignedIn()) {
-    await pause(POLL_MILLIS);
-    await readUntilAnswered({ model, read, draw });
-  }
-}
-
 /** @param {string} kind @param {import("./findings.js").Device} device */
 const submit = (kind, device) => send("POST", "devices/jobs", { kind, group: device.group, devices: [device.id] });
 
 /** @param {import("./findings.js").Device} device */
-async function check(device) {
-  try {
+function check(device) {
+  attempt(async () => {
     model.check = String((await submit("CHECK", device)).id);
-    model.problem = null;
-  } catch (failed) {
-    model.problem = refused(failed);
-  }
-  await watch();
+  });
 }
 
 /** @param {import("./findings.js").Device} device */
@@ -94,16 +83,15 @@ function push(device) {
 const button = (what, version) => h("button", { type: "button", class: "quiet", "data-show": what, value: version.id }, t(`devices.show-${what}`));
 
 function versions() {
-  const readable = may("devices.history");
-  return h("section", { class: "card", "aria-label": t("devices.versions") },
-    h("h2", {}, t("devices.versions")),
-    model.versions.length === 0 ? h("p", {}, t("devices.no-versions")) : sortable(h("table", {},
-      head("devices.version", "devices.when", "devices.reason", "devices.who", ...(readable ? ["devices.show"] : [])),
-      h("tbody", {}, model.versions.map((one) => h("tr", {},
-        cell("devices.version", String(one.id)), cell("devices.when", sortBy(one.taken, minute(one.taken))),
-        cell("devices.reason", t(`devices.reason-${one.reason}`), !one.changed && h("div", { class: "label" }, t("devices.unchanged"))),
-        cell("devices.who", one.who || t("devices.nightly")),
-        readable && cell("devices.show", h("div", { class: "deeds" }, button("text", one), one.changed && button("diff", one)))))))));
+  return list({
+    name: "versions", title: "devices.versions", rows: model.versions, empty: "devices.no-versions",
+    columns: [
+      ["devices.version", (one) => String(one.id)], ["devices.when", (one) => sortBy(one.taken, minute(one.taken))],
+      ["devices.reason", (one) => [t(`devices.reason-${one.reason}`), " ", !one.changed && h("small", {}, t("devices.unchanged"))]],
+      ["devices.who", (one) => one.who || t("devices.nightly")],
+    ],
+    menu: may("devices.history") && ((one) => [button("text", one), one.changed && button("diff", one)]),
+  });
 }
 
 /** @param {string} name @param {number | undefined} selected */
@@ -118,7 +106,7 @@ const diffLine = (line) => h("span", { class: { "+": "add", "-": "del", "@": "la
 /** @param {Shown} shown */
 function differences({ from, to, lines, whole }) {
   const title = t(whole ? "devices.configuration" : "devices.differences");
-  return h("section", { class: "card", id: "shown", tabindex: -1, "aria-label": title },
+  return h("section", { class: "card", id: "shown", "data-key": `${from?.id}-${to.id}`, tabindex: -1, "aria-label": title },
     h("h2", {}, title, " ", h("small", {}, from ? `${from.id} → ${to.id}` : label(to))),
     model.versions.length > 1 && h("form", { class: "find" }, choice("from", (from ?? to).id), choice("to", to.id),
       h("button", { type: "submit" }, t("devices.compare"))),
@@ -135,24 +123,20 @@ function fragment(lines) {
   return all;
 }
 
-function draw() {
-  const title = model.device?.name ?? t("devices.inventory");
-  document.title = `${title} – Understudy`;
-  document.getElementById("name")?.replaceChildren(title);
-  document.getElementById("all")?.replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)),
-    ...(model.device ? [summary(model.device), ...(model.shown ? [differences(model.shown)] : []), versions()] : []));
+function contents() {
+  const { device, shown } = model;
+  return !device ? [] : [
+    objectBar("inventory.html", "devices.inventory", may("devices.change") && deviceButtons(device)),
+    tabs(["status", "devices.state", summary(device)], shown && ["text", "devices.configuration", differences(shown)], ["versions", "devices.versions", versions()]),
+  ];
 }
 
 /** @param {() => Promise<Shown>} load */
 async function show(load) {
-  try {
+  await attempt(async () => {
     model.shown = await load();
-    model.problem = null;
-  } catch (failed) {
-    model.problem = refused(failed);
-  }
-  draw();
-  document.getElementById(model.problem ? "all" : "shown")?.scrollIntoView();
+    history.replaceState(null, "", "#text");
+  });
   document.getElementById("shown")?.focus({ preventScroll: true });
 }
 
@@ -178,9 +162,9 @@ document.addEventListener("submit", (event) => {
   }
 });
 
-openPage({
-  entered: watch,
-  left: () => Object.assign(model, { device: null, versions: [], shown: null }),
-  draw,
+openListing({
+  title: () => model.device?.name ?? t("devices.inventory"), needs: "devices.read", read, contents,
+  pollMillis: POLL_MILLIS, poll: async () => model.check !== null && read(),
 });
+onDeviceButtons(() => model.device ?? {}, () => location.assign("inventory.html"));
 onSchemeChosen();

@@ -2,11 +2,12 @@
 
 import { closeButton, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
-import { $, field, form, inPath, query, send } from "../page/form.js";
+import { $, field, form, inPath, send } from "../page/form.js";
+import { list } from "../page/list.js";
+import { button, choice, day, get, keep, link, mark, small } from "../page/listing.js";
 import { may } from "../page/me.js";
-import { sortable } from "../page/sorting.js";
+import { objectBar, tabs } from "../page/tabs.js";
 import { minute, number, t } from "../page/text.js";
-import { actions, button, card, choice, day, deeds, get, keep, mark, small, table } from "../page/listing.js";
 
 const ROLES = ["VIEWER", "OPERATOR", "ADMINISTRATOR"];
 
@@ -27,53 +28,66 @@ export function standing({ state, graceEnds }) {
 
 function use() {
   const { account } = shown;
-  const change = may("licences.change");
-  return h("section", { class: "card", "aria-label": account.name },
-    h("p", {}, h("a", { href: "accounts.html" }, t("licences.all-accounts"))),
-    h("h2", {}, account.name),
-    small([account.site && t("licences.at-site", { site: account.site }), account.note, account.closed && t("licences.closed"),
+  return list({
+    name: "use", title: "licences.use", rows: account.products, empty: "licences.no-use",
+    about: [small([account.site && t("licences.at-site", { site: account.site }), account.note, account.closed && t("licences.closed"),
       account.synchronised ? t("licences.synchronised-at", { time: minute(account.synchronised) })
         : (account.site || !shown.issues) && t("licences.not-synchronised")].filter(Boolean).join(" · ")),
-    sortable(table(account.products, "licences.no-use",
+    account.products.some((one) => one.state !== "COVERED") && h("p", {}, t("licences.over-why"))],
+    columns: [
       ["licences.product", (one) => [one.product, small(one.features.join(", "))]],
       ["licences.registrations", (one) => account.site || one.registered === 0 ? number(one.registered)
-        : h("a", { href: query("registrations.html", { account: account.id, find: one.product }) }, number(one.registered))],
-      ["licences.used", (one) => number(one.used)], ["licences.entitled", (one) => number(one.entitled)], ["licences.state", standing])),
-    account.products.some((one) => one.state !== "COVERED") && h("p", {}, t("licences.over-why")),
-    actions(change && !account.site && button("licences.change", "edit")));
+        : link("licences/registrations", { account: account.id, find: one.product }, number(one.registered))],
+      ["licences.used", (one) => number(one.used)], ["licences.entitled", (one) => number(one.entitled)], ["licences.state", standing],
+    ],
+  });
 }
 
 function entitlements() {
   const change = may("licences.change");
-  const own = (one) => change && !one.central;
-  return card("licences.entitlements", !shown.issues && small(t("licences.from-centre")),
-    sortable(table(shown.entitlements, "licences.no-entitlements",
+  return list({
+    name: "entitlements", title: "licences.entitlements", rows: shown.entitlements, empty: "licences.no-entitlements",
+    key: (one) => `${one.central}/${one.name}`, about: !shown.issues && t("licences.from-centre"),
+    actions: change && [shown.issues && button("licences.add-entitlement", "entitle", "", "main"), shown.account.site && button("licences.save-file", "file")],
+    columns: [
       ["licences.entitlement", (one) => one.name], ["licences.product", (one) => [one.product, small(one.features.join(", "))]],
       ["licences.count", (one) => number(one.count)], ["licences.begins", (one) => one.begins || "–"], ["licences.ends", (one) => one.ends || "–"],
-      shown.entitlements.some(own) && ["licences.do", (one) => own(one) && deeds(shown.issues && button("licences.change", "entitle", one.name),
-        button("licences.remove", "withdraw", one.name))])),
-    actions(change && shown.issues && button("licences.add-entitlement", "entitle"), change && shown.account.site && button("licences.save-file", "file")));
+    ],
+    menu: change && ((one) => !one.central && [shown.issues && button("licences.change", "entitle", one.name), button("licences.remove", "withdraw", one.name)]),
+  });
 }
 
 function tokens() {
-  return card("licences.tokens", small(t("licences.tokens-why", { url: address.url })),
-    sortable(table(shown.tokens, "licences.no-tokens",
+  return list({
+    name: "tokens", title: "licences.tokens", rows: shown.tokens, empty: "licences.no-tokens", about: t("licences.tokens-why", { url: address.url }),
+    actions: [is("OPERATOR") && !shown.account.closed && button("licences.add-token", "token", "", "main"), button("licences.save-authority", "authority")],
+    columns: [
       ["licences.note", (one) => [one.note || "–", small(one.maker)]], ["licences.product", (one) => one.product || t("licences.any")],
       ["licences.registrations", (one) => `${number(one.used)} / ${number(one.most)}`], ["licences.ends", (one) => day(one.ends)],
       ["licences.state", (one) => mark(one.state === "USABLE" ? "good" : "quiet", t(`licences.${one.state}`))],
-      is("OPERATOR") && ["licences.do", (one) => one.state === "USABLE" && button("licences.revoke", "revoke", one.id)])),
-    actions(is("OPERATOR") && !shown.account.closed && button("licences.add-token", "token", "", "main"), button("licences.save-authority", "authority")));
+    ],
+    menu: is("OPERATOR") && ((one) => one.state === "USABLE" && button("licences.revoke", "revoke", one.id)),
+  });
 }
 
 function people() {
-  return card("people.title", small(t("licences.people-why")),
-    sortable(table(Object.entries(shown.people), "licences.no-people", ["licences.person", ([name]) => name], ["people.role", ([, role]) => t(`licences.${role}`)],
-      is("ADMINISTRATOR") && ["licences.do", ([name]) => deeds(button("licences.change", "person", name), button("licences.remove", "dismiss", name))])),
-    actions(is("ADMINISTRATOR") && button("licences.add-person", "person")));
+  return list({
+    name: "roles", title: "people.title", rows: Object.entries(shown.people).map(([name, role]) => ({ name, role })), empty: "licences.no-people",
+    about: t("licences.people-why"), actions: is("ADMINISTRATOR") && [button("licences.add-person", "person", "", "main")],
+    columns: [["licences.person", (one) => one.name], ["people.role", (one) => t(`licences.${one.role}`)]],
+    menu: is("ADMINISTRATOR") && (({ name }) => [button("licences.change", "person", name), button("licences.remove", "dismiss", name)]),
+  });
 }
 
+export const accountName = () => shown?.account.name;
+
 export function accountContents() {
-  return shown ? [use(), entitlements(), !shown.account.site && tokens(), people()] : [];
+  const local = !shown.account.site;
+  return [
+    objectBar("accounts.html", "licences.all-accounts", may("licences.change") && local && button("licences.change", "edit")),
+    tabs(["use", "licences.use", use()], ["entitlements", "licences.entitlements", entitlements()], local && ["tokens", "licences.tokens", tokens()],
+      ["roles", "people.title", people()]),
+  ];
 }
 
 // `again` does something, then reads the account anew.

@@ -2,29 +2,26 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, query, save, send } from "../page/form.js";
+import { list } from "../page/list.js";
+import { attempt, button, choice, get, openListing, reload } from "../page/listing.js";
 import { may } from "../page/me.js";
+import { PagedRows, fromRoute } from "../page/pagedrows.js";
 import { readSheets, sheets } from "../page/sheets.js";
-import { ServerOrder, sortable } from "../page/sorting.js";
+import { tabs } from "../page/tabs.js";
 import { number, t } from "../page/text.js";
-import { accountClicks, accountContents, readAccount, standing } from "./account.js";
-import { actions, button, card, choice, get, openListing, small, table } from "../page/listing.js";
+import { parameter } from "../page/urlstate.js";
+import { accountClicks, accountContents, accountName, readAccount, standing } from "./account.js";
 
-const wanted = new URLSearchParams(location.search);
-const id = wanted.get("id")?.match(/^\d+$/)?.[0];
-const model = { text: wanted.get("find") ?? "", accounts: null, total: 0, next: "", server: null, kind: "accounts", silent: null, problem: null };
-const order = new ServerOrder({ "licences.name": "name" }, "name", () => act(() => read()));
+const id = parameter("id").match(/^\d+$/)?.[0];
+const rows = new PagedRows(fromRoute("licences/accounts"), { sort: { "licences.name": "name" } });
+const model = { server: null, kind: "accounts" };
 
-async function read(after = "") {
+async function read() {
   if (id) {
     await readAccount(id);
     return;
   }
-  const { text } = model;
-  const sort = order.parameter(after);
-  const page = await get("licences/accounts", { text, sort, after });
-  if (text === model.text && order.accept(sort, after)) {
-    Object.assign(model, { accounts: after ? [...model.accounts, ...page.accounts] : page.accounts, total: page.total, next: page.next });
-  }
+  await rows.read();
   if (may("licences.change")) {
     model.server = await get("licences");
     await readSheets("licences", model.kind);
@@ -36,30 +33,24 @@ const use = (one) => one.products.length === 0 ? "–" : one.products.map((produ
 
 function accounts() {
   const change = may("licences.change");
-  const none = model.text ? "licences.none-fits" : change ? "licences.no-accounts" : "licences.no-own-accounts";
-  return card("licences.accounts",
-    model.total > model.accounts.length && small(t("licences.shown", { shown: number(model.accounts.length), total: number(model.total) })),
-    sortable(table(model.accounts, none,
-      ["licences.name", (one) => [h("a", { href: query("accounts.html", { id: one.id }) }, one.name),
-        small([one.site, one.note, one.closed && t("licences.closed")].filter(Boolean).join(" · "))]],
-      ["licences.use", use]), order),
-    actions(change && button("licences.add-account", "add", "", "main"), model.next && button("licences.more", "more")));
-}
-
-function tables() {
-  return card("licences.tables",
-    actions(["accounts", "entitlements", "usage", "registrations"].map((kind) => button(`licences.export-${kind}`, "export", kind))),
-    !model.server.centre && h("div", { class: "file" },
-      choice("sheet-kind", "licences.sheet-kind", [["accounts", t("licences.accounts")], ["entitlements", t("licences.entitlements")]], model.kind)));
+  return list({
+    name: "accounts", title: "licences.accounts", rows, search: "licences.find-account", empty: change ? "licences.no-accounts" : "licences.no-own-accounts",
+    actions: change && [button("licences.add-account", "add", "", "main"),
+      ["accounts", "entitlements", "usage", "registrations"].map((kind) => button(`licences.export-${kind}`, "export", kind))],
+    columns: [
+      ["licences.name", (one) => [h("a", { href: query("accounts.html", { id: one.id }) }, one.name), " ",
+        h("small", {}, [one.site, one.note, one.closed && t("licences.closed")].filter(Boolean).join(" · "))]],
+      ["licences.use", use],
+    ],
+  });
 }
 
 function contents() {
-  return id ? accountContents() : [
-    h("form", { id: "search", class: "card find", role: "search", "aria-label": t("licences.search") },
-      h("label", {}, h("span", {}, t("licences.find-account")), h("input", { type: "search", id: "find", value: model.text })),
-      h("button", { type: "submit" }, t("licences.search"))),
-    model.accounts && accounts(), model.server && tables(), model.server && sheets("licences", model.kind, act, read),
-  ];
+  return id ? accountContents() : tabs(["list", "licences.accounts", accounts()], model.server && ["import", "sheet.title", [
+    !model.server.centre && h("div", { class: "file" },
+      choice("sheet-kind", "licences.sheet-kind", [["accounts", t("licences.accounts")], ["entitlements", t("licences.entitlements")]], model.kind)),
+    sheets("licences", model.kind),
+  ]]);
 }
 
 function add() {
@@ -76,14 +67,13 @@ function add() {
 document.addEventListener("change", (event) => {
   if (event.target.id === "sheet-kind") {
     model.kind = event.target.value;
-    act(() => read());
+    reload();
   }
 });
 
-const act = openListing({
-  title: "licences.title", needs: "licences.read", model, read, contents, searched: () => { model.text = $("find").value; },
-  clicks: {
-    add, more: () => act(() => read(model.next)), export: (kind) => act(() => save(`licences/tables/${kind}`, `${kind}.csv`)),
-    ...accountClicks((work = () => {}) => act(async () => { await work(); await read(); })),
+openListing({
+  title: () => accountName() ?? t("licences.title"), needs: "licences.read", read, contents, clicks: {
+    add,  export: (kind) => attempt(() => save(`licences/tables/${kind}`, `${kind}.csv`)),
+    ...accountClicks((work = () => {}) => attempt(async () => { await work(); await read(); })),
   },
 });

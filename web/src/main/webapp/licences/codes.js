@@ -2,7 +2,9 @@
 
 import { h } from "../page/dom.js";
 import { field, form, query, save, send } from "../page/form.js";
-import { actions, button, card, choice, get, keep, mark, openListing, small, table } from "../page/listing.js";
+import { list } from "../page/list.js";
+import { attempt, button, get, keep, mark, openListing, reload, small } from "../page/listing.js";
+import { PagedRows, fromRoute } from "../page/pagedrows.js";
 import { minute, number, t } from "../page/text.js";
 import { grantText, input, showIssued } from "./issued.js";
 
@@ -11,18 +13,14 @@ import { grantText, input, showIssued } from "./issued.js";
  *   state: "UNUSED" | "USED" | "REVOKED", used: string, ends: string, licence: string, node: string, endUser: string, renewal: boolean }} Code
  */
 
-const TONES = { UNUSED: "good", USED: "quiet", REVOKED: "quiet" };
+const TONES = { UNUSED: "good", USED: "quiet", REVOKED: "refused" };
 
-/** @type {{ text: string, state: string, codes: Code[] | null, total: number, next: string, issues: boolean, silent: null, problem: null }} */
-const model = { text: "", state: "", codes: null, total: 0, next: "", issues: false, silent: null, problem: null };
+const codes = new PagedRows(fromRoute("licences/codes"), { filters: ["state"] });
+const model = { issues: false };
 
-async function read(after = "") {
-  const { text, state } = model;
-  const [page, server] = await Promise.all([get("licences/codes", { text, state, after }), get("licences")]);
-  if (text === model.text && state === model.state) {
-    const codes = after ? [...model.codes ?? [], ...page.codes] : page.codes;
-    Object.assign(model, { codes, total: page.total, next: page.next, issues: !server.centre });
-  }
+async function read() {
+  const [server] = await Promise.all([get("licences"), codes.read()]);
+  model.issues = !server.centre;
 }
 
 /** @param {Code} code */
@@ -40,29 +38,20 @@ function action({ id, state, licence }) {
   return state === "UNUSED" ? button("licences.revoke", "revoke", String(id)) : licence && button("licences.download", "download", licence);
 }
 
-/** @param {Code[]} codes */
-function list(codes) {
-  /** @type {[string, (code: Code) => unknown][]} */
-  const columns = [
-    ["licences.code", (one) => [h("span", { class: "mono" }, one.code), small(one.note)]], ["licences.product", (one) => one.product],
-    ["licences.count", (one) => [grant(one), one.renewal && small(t("licences.renewal"))]], ["licences.state", status], ["licences.do", action],
-  ];
-  return card("licences.codes", small(t(model.issues ? "licences.codes-why" : "licences.codes-at-centre")),
-    actions(model.issues && button("licences.create-codes", "create"), model.issues && button("licences.redeem", "redeem"),
-      model.issues && button("licences.codes-template", "template"), codes.length > 0 && button("licences.export-codes", "export")),
-    table(codes, model.text || model.state ? "licences.none-fits" : "licences.no-codes", ...columns),
-    model.total > 0 && small(t("licences.shown", { shown: number(codes.length), total: number(model.total) })),
-    actions(model.next && button("licences.more", "more")));
-}
-
 function contents() {
-  return [
-    h("form", { id: "search", class: "card find", role: "search", "aria-label": t("licences.search") },
-      h("label", {}, h("span", {}, t("licences.find-code")), h("input", { type: "search", id: "find", value: model.text })),
-      choice("find-state", "licences.state", [["", t("licences.any")], ...Object.keys(TONES).map((one) => [one, t(`licences.${one}`)])], model.state),
-      h("button", { type: "submit" }, t("licences.search"))),
-    model.codes && list(model.codes),
-  ];
+  return [list({
+    name: "codes", title: "licences.codes", rows: codes, search: "licences.find-code", empty: "licences.no-codes", describe: (one) => one.code,
+    about: t(model.issues ? "licences.codes-why" : "licences.codes-at-centre"),
+    actions: [model.issues && [button("licences.create-codes", "create", "", "main"), button("licences.redeem", "redeem"), button("licences.codes-template", "template")],
+      button("licences.export-codes", "export")],
+    filters: [{ name: "state", label: "licences.state", options: [["", t("devices.all-states")], ...Object.keys(TONES).map((one) => [one, t(`licences.${one}`)])] }],
+    columns: [
+      ["licences.code", (one) => [h("span", { class: "mono" }, one.code), small(one.note)]], ["licences.product", (one) => one.product],
+      ["licences.count", (one) => [grant(one), one.renewal && small(t("licences.renewal"))]], ["licences.state", status],
+    ],
+    menu: action,
+    bulk: [{ label: "licences.revoke", about: "licences.revoke-code-why", run: ({ id }) => send("DELETE", `licences/codes/${id}`) }],
+  })];
 }
 
 function create() {
@@ -77,8 +66,8 @@ function create() {
       product: input("ask-product").value, quantity: input("ask-quantity").valueAsNumber, months: input("ask-months").valueAsNumber || null,
       codes: input("ask-number").valueAsNumber, note: input("ask-note").value, renewal: input("ask-renewal").checked,
     });
-    Object.assign(model, { text: "", state: "" });
-    await act(() => read());
+    // A filter would hide the new codes.
+    await (location.search ? location.assign("codes.html") : reload());
   }, "ask-product");
 }
 
@@ -97,27 +86,27 @@ function redeem() {
     // The signed part is ASCII, so a file in UTF-16 only has null bytes in between.
     const hostFile = (await input("ask-file").files?.[0].text())?.replaceAll("\0", "");
     showIssued(await send("POST", "licences/codes/licences", { hostFile, codes: [input("ask-codes").value], spreadsheet: sheet && await base64(sheet) }));
-    await act(() => read());
+    await reload();
   }, "ask-file");
 }
 
 /** @param {string} id */
 function revoke(id) {
-  const code = model.codes?.find((one) => String(one.id) === id)?.code;
+  const code = codes.rows.find((one) => String(one.id) === id)?.code;
   form(t("licences.revoke-code", { code }), [h("p", {}, t("licences.revoke-code-why"))], t("licences.revoke"), async () => {
     await send("DELETE", `licences/codes/${id}`, undefined);
-    await act(() => read());
+    await reload();
   }, undefined);
 }
 
-const act = openListing({
-  title: "licences.codes", needs: "licences.change", model, read, contents,
+openListing({
+  title: "licences.codes", needs: "licences.change", read, contents,
   clicks: {
     create, redeem, revoke,
     template: () => keep({ name: "codes.csv", text: "code,note\r\n" }),
-    more: () => act(() => read(model.next)),
-    download: (/** @type {string} */ licence) => act(async () => showIssued([await get(`licences/codes/licences/${licence}`)])),
-    export: () => act(() => save(query("licences/codes/table", { text: model.text, state: model.state }), "codes.csv")),
+    
+    download: (/** @type {string} */ licence) => attempt(async () => showIssued([await get(`licences/codes/licences/${licence}`)])),
+    export: () => attempt(() => save(query("licences/codes/table", codes.criteria()), "codes.csv")),
   },
-  searched: () => Object.assign(model, { text: input("find").value, state: input("find-state").value }),
+  
 });

@@ -2,15 +2,16 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, inPath, save, send } from "../page/form.js";
+import { list } from "../page/list.js";
+import { attempt, bring, button, choice, get, keep, mark, openListing, reload, small } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { readSheets, sheets } from "../page/sheets.js";
-import { sortable } from "../page/sorting.js";
 import { sortBy } from "../page/sortkey.js";
+import { tabs } from "../page/tabs.js";
 import { number, t } from "../page/text.js";
-import { actions, bring, button, card, choice, deeds, get, keep, mark, openListing, small, table } from "../page/listing.js";
 import { contactFields, enteredContact, grantText, showIssued } from "./issued.js";
 
-const model = { all: null, issues: false, silent: null, problem: null };
+const model = { all: null, issues: false };
 
 async function read() {
   const [all, server] = await Promise.all([get("licences/pair"), get("licences")]);
@@ -21,11 +22,12 @@ async function read() {
 }
 
 function hosts(change) {
-  return card("licences.hosts", small(t("licences.hosts-why")),
-    sortable(table(model.all.hosts, "licences.no-hosts", ["licences.node", (one) => one.node], ["licences.host-id", (one) => h("span", { class: "mono" }, one.id)],
-      ["licences.class", (one) => one.hostClass || "–"],
-      change && ["licences.do", (one) => deeds(button("licences.ask-for", "ask", one.node), button("licences.activate", "activate", one.node))])),
-    actions(change && model.issues && button("licences.issue", "issue")));
+  return list({
+    name: "hosts", title: "licences.hosts", titled: true, rows: model.all.hosts, key: (one) => one.node, empty: "licences.no-hosts",
+    about: t("licences.hosts-why"), actions: change && model.issues && [button("licences.issue", "issue")],
+    columns: [["licences.node", (one) => one.node], ["licences.host-id", (one) => h("span", { class: "mono" }, one.id)], ["licences.class", (one) => one.hostClass || "–"]],
+    menu: change && (({ node }) => [button("licences.ask-for", "ask", node), button("licences.activate", "activate", node)]),
+  });
 }
 
 function state(one) {
@@ -39,30 +41,35 @@ function quantity(one) {
 }
 
 function activations(change) {
-  return card("licences.activations",
-    sortable(table(model.all.activations, "licences.no-activations", ["licences.product", (one) => [one.product, small(one.licence, "mono")]],
-      ["licences.node", (one) => [one.node, small(t(`licences.${one.role}`))]], ["licences.count", quantity],
-      ["licences.ends", (one) => one.ends || "–"], ["licences.state", state],
-      change && ["licences.do", (one) => button("licences.remove", "deactivate", one.id)])));
+  return list({
+    name: "activations", title: "licences.activations", titled: true, rows: model.all.activations, empty: "licences.no-activations",
+    columns: [
+      ["licences.product", (one) => [one.product, small(one.licence, "mono")]], ["licences.node", (one) => [one.node, small(t(`licences.${one.role}`))]],
+      ["licences.count", quantity], ["licences.ends", (one) => one.ends || "–"], ["licences.state", state],
+    ],
+    menu: change && ((one) => button("licences.remove", "deactivate", one.id)),
+  });
 }
 
 function classes(change) {
-  return card("licences.classes", small(t("licences.classes-why")),
-    sortable(table(model.all.classes, "licences.no-classes", ["licences.class", (one) => one.name], ["licences.backs", (one) => one.backs.join(", ") || "–"],
-      ["licences.backstwo", (one) => one.backsTwo.join(", ") || "–"],
-      change && ["licences.do", (one) => deeds(button("licences.change", "rule", one.name), button("licences.remove", "drop", one.name))])),
-    actions(change && button("licences.add-class", "rule"), change && model.all.classes.length > 0 && button("licences.export-classes", "export")));
+  return list({
+    name: "classes", title: "licences.classes", rows: model.all.classes, empty: "licences.no-classes", about: t("licences.classes-why"),
+    actions: change && [button("licences.add-class", "rule", "", "main"), button("licences.export-classes", "export")],
+    columns: [["licences.class", (one) => one.name], ["licences.backs", (one) => one.backs.join(", ") || "–"], ["licences.backstwo", (one) => one.backsTwo.join(", ") || "–"]],
+    menu: change && (({ name }) => [button("licences.change", "rule", name), button("licences.remove", "drop", name)]),
+  });
 }
 
 function contents() {
   const change = may("licences.change");
-  return model.all ? [hosts(change), activations(change), classes(change), change && sheets("licences", "classes", act, read)] : [];
+  return tabs(["hosts", "licences.hosts", [hosts(change), activations(change)]], ["classes", "licences.classes", classes(change)],
+    change && ["import", "sheet.title", sheets("licences", "classes")]);
 }
 
 function asks(title, why, fields, now, work) {
   form(title, [why && h("p", {}, t(why)), fields.length > 0 && h("div", { class: "form" }, fields)], t(now), async () => {
     await work();
-    await act(read);
+    await reload();
   }, fields[0]?.querySelector("input").id);
 }
 
@@ -85,8 +92,8 @@ function rule(name) {
   () => send("POST", "licences/pair/classes", { name: $("ask-name").value, backs: [$("ask-backs").value], backsTwo: [$("ask-two").value], version: there?.version }));
 }
 
-const act = openListing({
-  title: "licences.pair-title", needs: "licences.server", model, read, contents,
+openListing({
+  title: "licences.pair-title", needs: "licences.server", read, contents,
   clicks: {
     ask: request,
     issue: () => asks(t("licences.issue"), "licences.issue-why", [file(), field("ask-product", "licences.product", { required: true, maxlength: 80 }),
@@ -100,6 +107,6 @@ const act = openListing({
       "licences.deactivate-why", [], "licences.remove", () => send("DELETE", `licences/pair/activations/${id}`)),
     rule,
     drop: (name) => asks(t("licences.remove-title", { name }), "", [], "licences.remove", () => send("DELETE", `licences/pair/classes/${inPath(name)}`)),
-    export: () => act(() => save("licences/tables/classes", "classes.csv")),
+    export: () => attempt(() => save("licences/tables/classes", "classes.csv")),
   },
 });

@@ -3,16 +3,17 @@
 import { buttons, openDialog } from "../page/dialog.js";
 import { h, morph } from "../page/dom.js";
 import { $, field, form, send } from "../page/form.js";
+import { list } from "../page/list.js";
+import { actions, attempt, bring, button, card, get, keep, mark, openListing, small } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
 import { drawing } from "../page/pair.js";
 import { fact } from "../page/parts.js";
-import { sortable } from "../page/sorting.js";
 import { sortBy } from "../page/sortkey.js";
+import { tabs } from "../page/tabs.js";
 import { minute, number, t } from "../page/text.js";
-import { actions, bring, button, card, deeds, get, keep, mark, openListing, small, table } from "../page/listing.js";
 
-const model = { server: null, view: null, done: "", silent: null, problem: null };
+const model = { server: null, view: null, done: "" };
 
 async function read() {
   [model.server, model.view] = await Promise.all([get("licences"), get("cluster")]);
@@ -67,14 +68,17 @@ function files() {
 
 function sites() {
   const change = may("licences.change");
-  return card("licences.sites",
-    sortable(table(model.server.sites, "licences.no-sites", ["licences.site", (one) => [one.name, small(one.url)]], ["licences.accounts", (one) => number(one.accounts)],
+  return list({
+    name: "sites", title: "licences.sites", rows: model.server.sites, empty: "licences.no-sites", actions: change && [button("licences.invite", "invite", "", "main")],
+    columns: [
+      ["licences.site", (one) => [one.name, small(one.url)]], ["licences.accounts", (one) => number(one.accounts)],
       ["licences.seen", (one) => one.seen ? sortBy(one.seen, minute(one.seen)) : t("licences.invited")],
-      change && ["licences.do", (one) => deeds(button("licences.invite-again", "invite", one.name), button("licences.remove", "drop", one.id))])),
-    actions(change && button("licences.invite", "invite")));
+    ],
+    menu: change && ((one) => [button("licences.invite-again", "invite", one.name), button("licences.remove", "drop", one.id)]),
+  });
 }
 
-const again = (work = () => {}) => act(async () => {
+const again = (work = () => {}) => attempt(async () => {
   try {
     await work();
   } finally {
@@ -124,7 +128,9 @@ async function look(file) {
 
 document.addEventListener("change", (event) => {
   if (event.target.id === "signed-file" && event.target.files.length > 0) {
-    act(() => look(event.target.files[0]));
+    attempt(() => look(event.target.files[0]));
+    // The same file can be chosen again.
+    event.target.value = "";
   }
 });
 
@@ -135,9 +141,10 @@ function sure(title, why, now, path) {
   });
 }
 
-const act = openListing({
-  title: "licences.server-title", needs: "licences.server", model, read,
-  contents: () => model.server ? [pair(), name(), centre(), may("licences.change") && files(), (!model.server.centre || model.server.sites.length > 0) && sites()] : [],
+openListing({
+  title: "licences.server-title", needs: "licences.server", read,
+  contents: () => tabs(["overview", "nav.overview", [name(), pair()]], ["centre", "licences.centre", [centre(), may("licences.change") && files()]],
+    (!model.server.centre || model.server.sites.length > 0) && ["sites", "licences.sites", sites()]),
   clicks: {
     rename, invite,
     synchronise: () => again(() => send("POST", "licences/synchronisation")),

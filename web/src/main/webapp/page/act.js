@@ -5,7 +5,7 @@ import { moveLoss } from "./copies.js";
 import { lastCopy, lastCopyLoss } from "./lastcopy.js";
 import { may } from "./me.js";
 import { COPY_ACTIONS, copy } from "./copying.js";
-import { wait } from "./cost.js";
+import { expectedDowntime } from "./cost.js";
 import { buttons, isAsking, openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { pause } from "./frame.js";
@@ -83,30 +83,24 @@ function askHold(kind, instance, shown) {
   });
 }
 
-async function askMove({ model }, kind, name, shown) {
-  let moves = [];
-  try {
-    moves = MOVES.includes(kind) ? await ask(path(name, "moves")) : [];
-  } catch (failed) {
-    // Then nothing is said of the last ones; whether the node answers is seen when it is asked to move.
-  }
+function askMove({ model }, kind, name, shown) {
   const found = find(model.view, name);
   if (!found || isAsking()) {
     return;
   }
   const can = offer(model.view, found.group, found.instance, kind);
-  openDialog(confirmation(kind, found.instance, can, moves, model.copies[name]), () =>
+  openDialog(confirmation(kind, found.instance, can, model.copies[name]), () =>
     move(model, kind, name, { acceptLoss: $("ask-loss")?.checked ?? false, comment: $("ask-comment").value }, shown));
 }
 
-function confirmation(kind, instance, can, moves, copies) {
+function confirmation(kind, instance, can, copies) {
   const values = { instance: instance.name, active: can.active, target: can.target, action: t(`action.${kind}`) };
   const copied = MOVES.includes(kind) && lastCopy(instance, copies);
   return [
     h("h2", {}, t("confirm.title", values)),
     h("table", { class: "cost" }, h("tbody", {},
       MOVES.includes(kind) && [
-        line("cost.wait", copied ? t("cost.last-copy") : waiting(instance, moves)),
+        line("cost.wait", copied ? t("cost.last-copy") : waiting(instance)),
         line("cost.lost", lost(instance, can, copies, values)),
       ],
       line("cost.then", t(`confirm.${kind}`, values)))),
@@ -127,13 +121,10 @@ function line(key, ...value) {
   return h("tr", {}, h("th", { scope: "row" }, t(key)), h("td", {}, value));
 }
 
-function waiting(instance, moves) {
-  const { about, longest, of } = wait(instance, moves);
-  return [
-    h("strong", {}, about === null ? t("cost.unknown") : t("cost.about", { time: duration(about / 1000) })), " ",
-    h("small", {}, of === 0 ? t("cost.first") : of === 1 ? t("cost.last")
-      : t("cost.longest", { number: number(of), time: duration(longest / 1000) })),
-  ];
+function waiting(instance) {
+  const about = expectedDowntime(instance);
+  return about === null ? t("cost.first") : [h("strong", {}, t("cost.about", { time: duration(about / 1000) })), " ",
+    h("small", {}, t("cost.measured", { number: number(instance.takeover.measuredMoves) }))];
 }
 
 function lost(instance, can, copies, values) {

@@ -9,7 +9,9 @@ function reveal() {
   if (section?.closest("main")) {
     observer.disconnect();
     section.closest("details")?.setAttribute("open", "");
-    section.scrollIntoView();
+    if (!section.closest(".tab-panel")) {
+      section.scrollIntoView();
+    }
   }
 }
 

@@ -14,10 +14,5 @@ export function alike(moves, inOrder) {
   return moves.filter((one) => one.succeeded && (one.kind !== "FAILOVER") === inOrder).slice(0, LAST);
 }
 
-// How long clients will wait as far as anybody knows, in milliseconds: measured, else what the node expects, else null.
-// Who serves gives it away in order, whatever the move is called.
-export function wait(instance, moves) {
-  const times = alike(moves, instance.active !== null).map(outage);
-  return times.length > 0 ? { about: times[0], longest: Math.max(...times), of: times.length }
-    : { about: instance.takeover?.expectedMillis ?? null, longest: null, of: 0 };
-}
+// The node's one estimate, in milliseconds; null before the first move, when it lacks the start of the services.
+export const expectedDowntime = ({ takeover }) => takeover?.measuredMoves > 0 ? takeover.expectedMillis : null;

@@ -41,6 +41,10 @@ export function morph(old, fresh) {
       old.setAttribute(name, value);
     }
   }
+  // After a click, a checkbox no longer follows its attribute.
+  if (fresh.hasAttribute("data-select")) {
+    old.checked = fresh.checked;
+  }
   morphChildren(old, fresh);
 }
 

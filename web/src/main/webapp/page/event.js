@@ -2,7 +2,7 @@
 
 import { h } from "./dom.js";
 import { badge } from "./parts.js";
-import { clock, has, localTime, t, translated, word } from "./text.js";
+import { clock, has, localTime, millis, t, translated, word } from "./text.js";
 
 export function eventBadge(event) {
   return badge({ INFO: "quiet", WARNING: "warn", ALARM: "alarm" }[event.severity] ?? "quiet", t(`eventseverity.${event.severity}`));
@@ -21,19 +21,29 @@ export function eventText(event) {
     }
   }
   if (values.operation) {
-    values.operation = word("action", values.operation);
+    values.operation = word("action", values.operation).replace(/^\w+/, (verb) => has(`verb.${verb}`) ? t(`verb.${verb}`) : verb);
   }
+  values.by &&= values.by.replace(/^(.*?) from (.*)/, (whole, name, address) => t("caller", { name, address }));
   // A sentence that ends with what was left empty ends before it.
   return t(key, values).replace(/\{[\w-]+\}/g, "–").replace(/[:：]\s*$/, "");
 }
 
-// The last ones of an instance, newest first, with the way to all others.
-export function eventList(events, instance) {
+// The epoch, and the phases of a move, unfold below the sentence.
+export function eventWithDetails(event) {
+  const { epoch, ends = "" } = event.details ?? {};
+  const phases = ends.split(" ").filter(Boolean).map((one) => one.split(":")[0]);
+  return epoch === undefined ? eventText(event) : h("details", {}, h("summary", {}, eventText(event)),
+    h("ol", { class: "phases" }, h("li", {}, t("instance.epoch"), " ", h("small", {}, epoch)), phases.map((phase) =>
+      h("li", {}, word("movephase", phase.toUpperCase().replace("-", "_")), " ", h("small", {}, millis(Number(event.details[phase.replace("-", "")])))))));
+}
+
+// The last ones of an instance or a node, newest first, with the way to all others.
+export function eventList(events, instance, filter = "instance") {
   return [
     events.length === 0 ? h("p", {}, t("events.none")) : h("ol", { class: "events" }, events.toReversed().map((event) =>
       h("li", { "data-key": event.number },
         h("time", { datetime: event.time, title: event.time }, clock(event.time)), eventBadge(event),
         h("span", { title: event.message }, eventText(event)), " ", h("small", {}, event.node)))),
-    h("p", {}, h("a", { href: `events.html?instance=${encodeURIComponent(instance)}` }, t("events.all-of", { instance }))),
+    h("p", {}, h("a", { href: `events.html?${filter}=${encodeURIComponent(instance)}` }, t("events.all-of", { instance }))),
   ];
 }

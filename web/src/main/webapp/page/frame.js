@@ -15,6 +15,10 @@ const $ = (id) => document.getElementById(id);
 
 export { pause };
 
+let drawPage = () => {};
+
+export const redraw = () => drawPage();
+
 // Why a request came to nothing, in a sentence and its next step.
 export function refused(failed) {
   return failed instanceof Refusal ? `${failed.problem.detail} ${failed.problem.next ?? ""}`.trim() : t("who.silent");
@@ -101,6 +105,7 @@ export async function openPage({ entered, left, draw }) {
     }
   };
   languages(await texts());
+  drawPage = draw;
   $("language").addEventListener("change", async () => {
     languages(await texts(() => $("language").value));
     showMe();

@@ -33,8 +33,8 @@ function since(found) {
 }
 
 // The button for the next step. Where a change is the likely cause, that is the rollback.
-function remedy({ remedy: kind, instance, next }) {
-  if (next.key?.startsWith("next.roll-back") && may("configuration.change")) {
+export function remedy({ remedy: kind, instance, next }) {
+  if (/^next\.(roll-back|undo-or-restart)/.test(next.key) && may("configuration.change")) {
     return h("a", { class: "button main", href: `configuration.html?rollback=${encodeURIComponent(next.values.version)}` },
       t("remedy.ROLLBACK", next.values));
   }

@@ -9,7 +9,9 @@ import { t } from "./text.js";
 const SECTIONS = {
   "aaa/devices": "services/radius/README.html#in-the-console",
   "aaa/logins": "services/radius/README.html#troubleshoot-a-rejected-login",
+  "aaa/plan": "services/radius/pools-and-quotas.html#in-the-console",
   "aaa/quotas": "services/radius/pools-and-quotas.html#in-the-console",
+  "aaa/user": "services/radius/README.html#troubleshoot-a-rejected-login",
   "aaa/users": "services/radius/README.html#in-the-console",
   "aaa/vouchers": "services/radius/vouchers.html#create-a-batch",
   "about": "operate/console.html#help",
@@ -17,6 +19,7 @@ const SECTIONS = {
   "audit": "operate/accounts.html#audit-log",
   "availability": "operate/monitoring.html#availability-report",
   "certificates": "install/https.html#https",
+  "charts": "operate/monitoring.html#charts",
   "cluster-backup": "operate/backup.html#back-up",
   "clusters": "operate/console.html#several-clusters",
   "configuration": "operate/groups.html#apply-a-group-file",
@@ -39,10 +42,12 @@ const SECTIONS = {
   "people": "operate/accounts.html#accounts-and-api-tokens",
   "presence/chat-users": "services/chat.html#homes",
   "presence/presence": "services/chat.html#failover-and-switchover",
+  "rehearsals": "operate/rehearsal.html#rehearse-now",
   "services": "services/README.html#built-in-services",
   "splits": "operate/split-brain.html#what-to-do",
   "tasks": "operate/routine-tasks.html#scheduled-tasks",
   "timers": "reference/timers.html#profiles",
+  "upgrade": "install/upgrade.html#upgrade-with-one-command",
 };
 
 // A new tab keeps what the user has typed into a form.

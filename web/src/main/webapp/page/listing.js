@@ -1,14 +1,17 @@
 // Pages that list what a part has: their frame, buttons, tables, and files that people carry.
 
-import { h } from "./dom.js";
-import { $, query } from "./form.js";
-import { loadState, openPage, readUntilAnswered, refused } from "./frame.js";
+import { h, morph } from "./dom.js";
+import { $, form, query } from "./form.js";
+import { loadState, openPage, pause, readUntilAnswered, redraw, refused } from "./frame.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { cell, head, sign } from "./parts.js";
+import { ROOT } from "./root.js";
 import { t } from "./text.js";
 
 export const get = (path, values = {}) => ask(query(path, values), {}, 20000);
+
+export const getIfPresent = (path) => get(path).catch((failed) => failed.problem?.status === 404 ? null : Promise.reject(failed));
 
 export const mark = (severity, text) => h("span", { class: `mark ${severity}` }, sign(severity), h("span", {}, text));
 
@@ -18,7 +21,7 @@ export function button(key, what, id = "", kind = "quiet") {
   return h("button", { type: "button", class: kind, "data-what": what, "data-id": id }, t(key));
 }
 
-export const deeds = (...all) => h("div", { class: "deeds" }, all);
+export const link = (page, values, text) => h("a", { href: ROOT + query(`${page}.html`, values) }, text);
 
 export function actions(...all) {
   return all.some(Boolean) && h("p", { class: "actions" }, all);
@@ -53,33 +56,63 @@ export function bring(path, values, file) {
   return ask(query(path, values), { method: "POST", headers: { "Content-Type": "application/octet-stream" }, body: file }, 120000);
 }
 
-// Opens a page. `clicks` says what each button does; returns what does something, reads anew, and shows what came of it.
-export function openListing({ title, needs, model, read, contents, clicks, searched }) {
-  const draw = () => {
-    $("name").textContent = t(title);
-    document.title = `${t(title)} – Understudy`;
-    $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)), ...(may(needs) ? contents() : []).filter(Boolean));
-  };
-  const act = async (work) => {
-    try {
-      await work();
-      model.problem = null;
-    } catch (failed) {
-      model.problem = refused(failed);
-    }
-    draw();
-  };
+let page = null;
+
+// Does something on a page of openListing, and shows its result or its error.
+export async function attempt(work) {
+  try {
+    await work();
+    page.model.problem = null;
+  } catch (failed) {
+    page.model.problem = refused(failed);
+    window.scrollTo(0, 0);
+  }
+  redraw();
+}
+
+export const reload = () => attempt(() => page.read());
+
+// Asks, acts and reloads. `about` and `verb` are text keys.
+export function confirmAction(title, about, verb, work) {
+  form(title, [h("p", {}, t(about))], t(verb).replace(/…$/, ""), async () => {
+    await work();
+    await reload();
+  });
+}
+
+// `clicks` says what each button does; it gets the button's ID.
+/** @param {Record<string, (id: string) => unknown>} clicks */
+export function onButtons(clicks) {
   document.addEventListener("click", (event) => {
     const { what, id } = event.target.closest("button[data-what]")?.dataset ?? {};
     clicks[what]?.(id);
   });
-  document.addEventListener("submit", (event) => {
-    if (event.target.id === "search") {
-      event.preventDefault();
-      searched();
-      act(() => read());
+}
+
+/**
+ * Opens a page. `title` is a text key, or returns the name of an object. `contents` is called once `read` has succeeded.
+ * `poll` returns false if there is nothing to draw.
+ * @param {{ title: string | (() => string), needs: string, read: () => Promise<unknown>, contents: (stale: boolean) => unknown[],
+ *   clicks?: Record<string, (id: string) => unknown>, pollMillis?: number, poll?: () => Promise<unknown> }} options
+ */
+export function openListing({ title, needs, read, contents, clicks = {}, pollMillis = 0, poll = read }) {
+  const model = { loaded: false, silent: null, problem: null };
+  page = { model, read };
+  const draw = () => {
+    const name = typeof title === "string" ? t(title) : title();
+    $("name").textContent = name;
+    document.title = `${name} – Understudy`;
+    morph($("all"), h("main", { id: "all", hidden: $("all").hidden }, h("div", { class: "notes", role: "alert", "data-key": "notes" }, loadState(model)),
+      may(needs) && model.loaded && contents(model.silent !== null).filter(Boolean)));
+  };
+  onButtons(clicks);
+  openPage({ entered: () => readUntilAnswered({ model, read, draw }), left: () => { model.loaded = false; }, draw }).then(async () => {
+    while (pollMillis > 0) {
+      await pause(pollMillis);
+      if (model.loaded && !document.hidden) {
+        let polled = true;
+        await readUntilAnswered({ model, read: async () => { polled = await poll() !== false; }, draw: () => polled && draw() });
+      }
     }
   });
-  openPage({ entered: () => readUntilAnswered({ model, read, draw }), left: () => {}, draw });
-  return Object.assign(act, { draw });
 }

@@ -1,23 +1,33 @@
-// The page of the members: how each is, and what may be done to it, with what that costs first.
+// The page of the members: how each is, and what may be done to it, with what that costs first. `?name=` shows one.
 
+import { letButtonsAct } from "./act.js";
 import { copyText } from "./command.js";
 import { standing } from "./contacts.js";
 import { buttons, openDialog } from "./dialog.js";
 import { h, morph } from "./dom.js";
+import { eventList } from "./event.js";
 import { complaints, openPage, pause, refused } from "./frame.js";
 import { heartbeatNote, jobsCard, membership } from "./grid.js";
+import { operation } from "./headline.js";
 import { endInvitation, forgetInvitation, invitationCard, invite, isMissing, readInvitation } from "./invitation.js";
+import { list } from "./list.js";
+import { get, link, mark, small } from "./listing.js";
 import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { ask, isSignedIn } from "./node.js";
-import { badge, cell, head, sign } from "./parts.js";
-import { sortable } from "./sorting.js";
+import { nodeStatus } from "./pair.js";
+import { badge, fact, sign } from "./parts.js";
+import { followLogs } from "./servicelog.js";
+import { servicesCard } from "./services.js";
 import { sortBy } from "./sortkey.js";
+import { objectBar, tabs } from "./tabs.js";
 import { duration, millis, t, word } from "./text.js";
+import { parameter } from "./urlstate.js";
 
 const CLOCK_MILLIS = 2000;
 const $ = (id) => document.getElementById(id);
-const model = { view: null, hosts: [], jobs: [], invitation: null, silent: null, problem: null, done: null };
+const opened = parameter("name");
+const model = { view: null, events: [], log: null, operation: null, hosts: [], jobs: [], invitation: null, silent: null, problem: null, done: null };
 
 function contact(member) {
   const tone = member.removed ? "quiet" : { SELF: "good", HEARD: "good", SILENT: "warn" }[member.contact] ?? "alarm";
@@ -25,7 +35,8 @@ function contact(member) {
   const away = isMissing(member) && member.sinceMillis != null;
   return [badge(tone, away ? t("contact.since", { contact: said, time: duration(member.sinceMillis / 1000) }) : said),
     member.paths.map((path) => h("p", {}, badge({ UP: "good", LOST: "alarm" }[path.state] ?? "quiet",
-      `${word("path", path.path)}: ${word("pathstate", path.state)}`), " ", h("small", {}, path.address)))];
+      `${word("path", path.path)}: ${word("pathstate", path.state)}`), " ", h("small", {}, path.address, path.state === "UP" && path.meanResponseMillis != null && ` ${millis(path.meanResponseMillis)}`),
+      path.state === "LOST" && small(word("pathadvice", path.path), "problem")))];
 }
 
 function clockOf(host) {
@@ -40,7 +51,7 @@ function clockOf(host) {
 
 function vote(member) {
   return member.removed ? t("members.no-vote") : member.voter ? t("members.votes")
-    : member.seat ? badge("warn", t("members.seat-empty")) : t("members.no-vote");
+    : member.seat ? [badge("warn", t("members.seat-empty")), !isMissing(member) && small(t("contact.NO_VOTE"))] : t("members.no-vote");
 }
 
 function button(key, what, member) {
@@ -57,18 +68,39 @@ function deeds(member) {
   ].filter(Boolean);
 }
 
-function row(member) {
-  const host = model.hosts.find((one) => one.name === member.name);
-  return h("tr", { "data-key": member.name },
-    cell("members.name", h("strong", {}, member.name), " ", h("small", {}, member.address), h("br"), h("small", {}, word("memberrole", member.role))),
-    cell("members.contact", contact(member)),
-    cell("members.response", member.meanResponseMillis == null ? "–" : sortBy(member.meanResponseMillis, millis(member.meanResponseMillis)),
-      member.jitterMillis == null ? null : h("small", {}, " ± ", millis(member.jitterMillis))),
-    cell("members.clock", sortBy(host?.clockAheadMillis, clockOf(host))),
-    cell("members.vote", vote(member)),
-    cell("members.hazelcast", membership(member)),
-    cell("members.version", member.version ?? "–"),
-    cell("people.do", h("span", { class: "deeds" }, deeds(member))));
+const hostOf = (member) => model.hosts.find((one) => one.name === member.name);
+
+const FACTS = [
+  ["members.contact", contact],
+  ["members.response", ({ meanResponseMillis: mean, jitterMillis }) => mean == null ? "–"
+    : sortBy(mean, millis(mean), jitterMillis != null && h("small", {}, " ± ", millis(jitterMillis)))],
+  ["members.clock", (member) => sortBy(hostOf(member)?.clockAheadMillis, clockOf(hostOf(member)))],
+  ["members.vote", vote], ["members.hazelcast", membership], ["members.version", (member) => member.version ?? "–"],
+];
+
+function memberList(view) {
+  return list({
+    name: "members", title: "members.title", rows: view.members, menu: deeds,
+    about: [h("p", { class: "facts" }, sign(view.redundant ? "good" : "warn"), standing(view)), heartbeatNote(view.members)],
+    columns: [["members.name", ({ name, address, role }) => [link("members", { name }, name), " ", h("small", {}, address), small(word("memberrole", role))]], ...FACTS],
+  });
+}
+
+function memberPage(view) {
+  const member = view.members.find((one) => one.name === opened);
+  const instances = view.groups.flatMap((group) => group.instances).filter((one) => [one.home, one.backup].includes(opened));
+  return [
+    objectBar("members.html", "members.title", member && deeds(member)), operation(model),
+    !member ? h("p", { class: "note warn" }, t("list.gone", { name: opened })) : tabs(
+      ["overview", "nav.overview", [
+        h("section", { class: "card" }, h("dl", {}, fact("aaa.address", member.address), FACTS.map(([label, content]) => fact(label, content(member))),
+          fact("about.system", hostOf(member)?.system ?? "–"), fact("about.java", hostOf(member)?.java ?? "–")), link("charts", {}, t("charts.title"))),
+        list({ name: "instances", title: "nav.found-instances", titled: true, rows: instances, empty: "nav.no-instances", columns: [
+          ["dashboard.instance", ({ name }) => link("instance", { name }, name)], ["dashboard.status", (one) => mark(...nodeStatus(view, one, opened))]] }),
+      ]],
+      instances.length > 0 && ["services", "services.and-data", instances.map((one) => servicesCard({ log: model.log?.instance === one.name && model.log }, one, opened))],
+      ["last", "events.title", h("section", { class: "card" }, eventList(model.events, opened, "node"))]),
+  ];
 }
 
 function page() {
@@ -76,22 +108,16 @@ function page() {
   return h("main", { id: "all" },
     h("div", { class: "notes", role: "status" }, complaints(model),
       model.done && h("p", { class: "note good" }, model.done)),
-    !view ? !model.silent && loading() : [
-      h("section", { class: "card", "data-key": "members", "aria-label": t("members.title") },
-        h("p", { class: "facts" }, sign(view.redundant ? "good" : "warn"), standing(view)),
-        sortable(h("table", { class: "hosts" },
-          head("members.name", "members.contact", "members.response", "members.clock", "members.vote", "members.hazelcast", "members.version", "people.do"),
-          h("tbody", {}, view.members.map(row)))),
-        heartbeatNote(view.members)),
+    !view ? !model.silent && loading() : opened ? memberPage(view) : [
+      memberList(view),
       (view.members.some(isMissing) || model.invitation?.leftMillis > 0) && invitationCard(view.members, model.invitation),
       jobsCard(model.jobs, view.members),
-      may("group.pair") && h("p", { "data-key": "pairing" }, h("a", { href: "pairing.html" }, t("members.pair"))),
-    ]);
+      ]);
 }
 
 function draw() {
-  $("name").textContent = t("members.title");
-  document.title = `${t("members.title")} – Understudy`;
+  $("name").textContent = opened || t("members.title");
+  document.title = `${opened || t("members.title")} – Understudy`;
   if (isSignedIn()) {
     morph($("all"), page());
   }
@@ -101,6 +127,7 @@ async function read(hosts) {
   try {
     [model.view, model.invitation, model.jobs] = await Promise.all([ask("cluster"), readInvitation(), ask("jobs")]);
     model.hosts = hosts || model.hosts.length === 0 ? await ask("members") : model.hosts;
+    model.events = opened ? await get("events", { node: opened, limit: 20 }) : [];
     model.silent = null;
   } catch (failed) {
     model.silent = refused(failed);
@@ -207,3 +234,5 @@ function left() {
 
 openPage({ entered: () => read(true), left, draw });
 watch();
+letButtonsAct({ model, draw });
+followLogs(model, draw);

@@ -6,6 +6,7 @@ import { GROUPS } from "./places.js";
 import { PAGE, ROOT } from "./root.js";
 import { t } from "./text.js";
 
+const OPEN_AT_FIRST = 3;
 const SVG = "http://www.w3.org/2000/svg";
 
 function icon(outline) {
@@ -28,14 +29,17 @@ if (related.length > 0) {
 }
 
 const groups = GROUPS.map((group, index) => {
-  const label = h("span", { id: `menu-group-${index}` });
+  const label = h("span");
   const ways = group.places.filter((place) => !place.under).map((place) => ({
     place, link: h("a", {
       id: place.id ?? place.page.split("/").pop(), href: `${ROOT}${place.page}.html`,
       "aria-current": place.page === PAGE ? "page" : (place.detail === PAGE || place.page === parent) && "true",
     }),
   }));
-  const box = h("div", { role: "group", "aria-labelledby": label.id }, h("p", {}, icon(group.icon), label), ways.map((way) => way.link));
+  const box = h("details", {}, h("summary", {}, icon(group.icon), label), ways.map((way) => way.link));
+  const remembered = `understudy.menu.${group.title}`;
+  box.open = ways.some((way) => way.link.ariaCurrent) || (localStorage.getItem(remembered) ?? String(index < OPEN_AT_FIRST)) === "true";
+  box.firstChild.addEventListener("click", () => localStorage.setItem(remembered, String(!box.open)));
   return { title: group.title, label, ways, box };
 });
 const menu = h("nav", { id: "menu", class: "side", popover: "auto", hidden: true }, groups.map((group) => group.box));

@@ -1,9 +1,10 @@
 // A move as it happens: which part it is at, by what the nodes say, and what each part took the last time.
 
-import { alike } from "./cost.js";
+import { alike, outage } from "./cost.js";
 import { h } from "./dom.js";
 import { sign } from "./parts.js";
-import { duration, millis, t, word } from "./text.js";
+import { sortBy } from "./sortkey.js";
+import { both, duration, millis, t, word } from "./text.js";
 
 const PARTS = ["DETECT", "DECIDE", "FENCE", "PROMOTE", "ANNOUNCE", "START", "CONFIRMED", "FIRST_SUCCESS"];
 const KINDS = ["SWITCHOVER", "FAILOVER", "FALLBACK"];
@@ -92,3 +93,14 @@ export function steps(move) {
     })),
     h("p", {}, h("small", {}, move.done ? `${word("movekind", move.done.kind)}: ${span(move.done.totalMillis)}` : t("moving.close"))));
 }
+
+/** @type {import("./list.js").Column[]} */
+export const MOVE_COLUMNS = [
+  ["events.when", (move) => h("time", { datetime: move.time }, both(move.time))],
+  ["events.what", (move) => h("details", {},
+    h("summary", {}, t(move.succeeded ? "moves.what" : "moves.failed", { ...move, kind: word("movekind", move.kind) })),
+    h("ol", { class: "phases" }, move.phases.filter((one) => one.millis !== null).map((one) =>
+      h("li", {}, word("movephase", one.phase), " ", h("small", {}, millis(one.millis))))))],
+  ["moves.why", (move) => word("reason", move.reason)],
+  ["moves.outage", (move) => move.succeeded ? sortBy(outage(move), duration(outage(move) / 1000)) : "–"],
+];

@@ -1,12 +1,14 @@
 // The page of notices: who outside the cluster is told what is the matter, whether that arrives, and who may read by SNMP.
 
 import { h } from "./dom.js";
-import { $, form } from "./form.js";
-import { complaints, openPage, readUntilAnswered, refused } from "./frame.js";
-import { loading } from "./loading.js";
+import { $, form, send } from "./form.js";
+import { redraw } from "./frame.js";
+import { list } from "./list.js";
+import { attempt, button, openListing, small } from "./listing.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { badge, fact } from "./parts.js";
+import { tabs } from "./tabs.js";
 import { both, message, millis, t } from "./text.js";
 
 const ACCESS = ["version", "community", "user", "authentication", "password", "privacy", "privacy-password"];
@@ -37,17 +39,13 @@ const FLAGS = ["events", "inform", "tcp"];
 const SECRETS = ["community", "password", "privacy-password", "token"];
 
 // `trials`: how the tests of each destination went, by its name.
-const model = { view: null, trials: {}, silent: null, problem: null };
+const model = { view: null, trials: {} };
 
 async function read() {
   model.view = await ask("notices");
 }
 
 const named = (name) => model.view.settings.destinations.find((one) => one.name === name);
-
-function button(key, what, name = "", kind = "quiet") {
-  return h("button", { type: "button", class: kind, "data-what": what, "data-name": name }, t(key));
-}
 
 function outcome(trial) {
   const { node, arrived, millis: took } = trial;
@@ -64,16 +62,23 @@ function state(one) {
   ];
 }
 
-function destination(one) {
-  const failing = model.view.destinations.some(({ name, failures }) => name === one.name && failures > 0);
-  return h("section", { class: "card", "data-key": one.name, "aria-label": one.name },
-    h("h2", {}, one.name, " ", badge(failing ? "alarm" : "quiet", t(`notices.kind-${one.kind}`))),
-    h("p", {}, h("code", { class: "print" }, one.address ?? one.url), one.format ? ` · ${t(`notices.format-${one.format}`)}` : null, one.to ? ` → ${one.to.join(", ")}` : null),
-    h("p", { class: "label" }, t(`notices.from-${one.from}`), one.events ? ` · ${t("notices.events")}` : null),
-    state(one),
-    h("p", { class: "actions" }, may("notices.test") && button("notices.test", "test", one.name, "main"),
-      may("notices.change") && [button("notices.change", "change", one.name), button("notices.remove", "remove", one.name)]),
-    h("div", { role: "status" }, (model.trials[one.name] ?? []).map(outcome)));
+function destinations() {
+  const change = may("notices.change");
+  const failing = (one) => model.view.destinations.some(({ name, failures }) => name === one.name && failures > 0);
+  return list({
+    name: "destinations", title: "notices.destinations", rows: model.view.settings.destinations, empty: "notices.none", about: t("notices.why"),
+    actions: change && ["mail", "webhook", "snmp", "syslog"].map((kind) =>
+      h("button", { type: "button", "data-what": "add", "data-id": kind }, t("notices.add", { kind: t(`notices.kind-${kind}`) }))),
+    columns: [
+      ["notices.name", (one) => [one.name, " ", badge(failing(one) ? "alarm" : "quiet", t(`notices.kind-${one.kind}`))]],
+      ["aaa.address", (one) => [h("code", { class: "print" }, one.address ?? one.url), one.format && ` · ${t(`notices.format-${one.format}`)}`,
+        one.to && ` → ${one.to.join(", ")}`, small(t(`notices.from-${one.from}`) + (one.events ? ` · ${t("notices.events")}` : ""))]],
+      ["dashboard.status", (one) => [state(one),
+        h("div", { role: "status" }, model.trials[one.name]?.length === 0 ? t("page.loading") : model.trials[one.name]?.map(outcome))]],
+    ],
+    menu: ({ name }) => [may("notices.test") && button("notices.test", "test", name),
+      change && [button("notices.change", "change", name), button("notices.remove", "remove", name)]],
+  });
 }
 
 function manner() {
@@ -98,20 +103,7 @@ function agent() {
 }
 
 function contents() {
-  if (!model.view) {
-    return !model.silent && loading();
-  }
-  const all = model.view.settings.destinations;
-  return [h("p", {}, t(all.length ? "notices.why" : "notices.none")), all.map(destination),
-    may("notices.change") && h("p", { class: "actions" }, Object.keys(FIELDS).map((kind) =>
-      h("button", { type: "button", "data-what": "add", "data-name": kind }, t("notices.add", { kind: t(`notices.kind-${kind}`) })))),
-    manner(), agent()];
-}
-
-function draw() {
-  $("name").textContent = t("notices.title");
-  document.title = `${t("notices.title")} – Understudy`;
-  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, complaints(model)), ...[contents()].flat(Infinity).filter(Boolean));
+  return tabs(["list", "notices.destinations", [destinations(), manner()]], ["agent", "notices.agent", agent()]);
 }
 
 function choice(key, value) {
@@ -168,7 +160,7 @@ async function save(change) {
     }
     throw failed;
   }
-  draw();
+  redraw();
 }
 
 // `known`: whether there is something already whose secrets can stay.
@@ -187,23 +179,11 @@ function edit(kind, before) {
   }, EXAMPLES[kind], Boolean(before));
 }
 
-async function attempt(act) {
-  try {
-    await act();
-    model.problem = null;
-  } catch (failed) {
-    model.problem = refused(failed);
-  }
-  draw();
-}
-
-async function test(name) {
+function test(name) {
   model.trials[name] = [];
-  for (const one of document.querySelectorAll("button[data-what=test]")) {
-    one.disabled = true;
-  }
-  await attempt(async () => {
-    model.trials[name] = await ask(`notices/destinations/${encodeURIComponent(name)}/test`, { method: "POST" }, 20000);
+  redraw();
+  attempt(async () => {
+    model.trials[name] = await send("POST", `notices/destinations/${encodeURIComponent(name)}/test`).finally(() => delete model.trials[name]);
   });
 }
 
@@ -219,16 +199,13 @@ document.addEventListener("change", (event) => {
     $("notice-url").value ||= PAGERDUTY_URL;
   }
 });
-document.addEventListener("click", (event) => {
-  const { what, name } = event.target.closest("button[data-what]")?.dataset ?? {};
-  const settings = model.view?.settings;
-  ({
-    test: () => test(name), add: () => edit(name), remove: () => remove(name),
-    change: () => edit(named(name).kind, named(name)),
-    manner: () => fill(t("notices.manner"), ["language", "repeat-alarms", "repeat-warnings"], settings, (fresh) => fresh),
-    agent: () => fill(t("notices.agent"), ["port", ...ACCESS], settings.agent ?? { port: 161 }, (fresh) => ({ agent: fresh }), "", Boolean(settings.agent)),
+openListing({
+  title: "notices.title", needs: "notices.read", read, contents,
+  clicks: {
+    test, remove, add: (kind) => edit(kind), change: (name) => edit(named(name).kind, named(name)),
+    manner: () => fill(t("notices.manner"), ["language", "repeat-alarms", "repeat-warnings"], model.view.settings, (fresh) => fresh),
+    agent: () => fill(t("notices.agent"), ["port", ...ACCESS], model.view.settings.agent ?? { port: 161 }, (fresh) => ({ agent: fresh }), "",
+      Boolean(model.view.settings.agent)),
     "no-agent": () => attempt(() => save({ agent: undefined })),
-  })[what]?.();
+  },
 });
-
-openPage({ entered: () => readUntilAnswered({ model, read, draw }), left: () => { model.view = null; }, draw });

@@ -1,6 +1,5 @@
 // The Overview of all instances: what the node says of them, each second.
 
-import { watchBackup } from "../backup/status.js";
 import { mountDashboard } from "../dashboard/dashboard.js";
 import { letButtonsAct } from "./act.js";
 import { leaveTroubleToPage, setOverview } from "./clusterstate.js";
@@ -56,7 +55,6 @@ async function begin() {
   watchNode({ model, read, draw });
   mountDashboard(dashboard);
   watchEvidence();
-  watchBackup((status) => { model.backup = status; });
   watchEvents({ model, most: 1, draw: () => {} });
   // The confirmation of a failover shows the age of the backups.
   watchCopies({ model, ask, draw });

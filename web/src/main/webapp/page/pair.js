@@ -1,24 +1,23 @@
 // An instance's two nodes, drawn: home is always left, the backup right, and only the address changes sides.
 
+import { expectedDowntime } from "./cost.js";
 import { h } from "./dom.js";
-import { sign } from "./parts.js";
-import { isOutOfSight } from "./situation.js";
+import { link, mark } from "./listing.js";
+import { isOutOfSight, stoppedTone } from "./situation.js";
 import { because, bytes, duration, millis, number, said, t, word } from "./text.js";
 
 const MOST_ADDRESSES = 2;
-const mark = (severity, text) => h("span", { class: `mark ${severity}` }, sign(severity), h("span", {}, text));
 const member = (view, name) => view.members.find((one) => one.name === name);
 const isSilent = (view, name) => ["SILENT", "GONE"].includes(member(view, name)?.contact);
 
-// `states` also names each node's state, which has to be this instance's own.
-export function drawing(view, instance, states = []) {
+export function drawing(view, instance) {
   const { home, backup } = instance;
   const alone = home === backup;
   return h("figure", { class: `pair${alone ? " alone" : ""}`, "aria-label": said(instance.headline.what) },
     address(instance),
-    node(view, instance, home, "node.home", states),
+    node(view, instance, home, "node.home"),
     !alone && wires(view, instance),
-    !alone && node(view, instance, backup, "node.backup", states),
+    !alone && node(view, instance, backup, "node.backup"),
     !alone && votes(view, instance));
 }
 
@@ -35,21 +34,18 @@ function address({ active, addresses, backup, headline, home }) {
   return h("p", { class: "address none" }, mark(headline.gravity === "ALARM" ? "alarm" : "busy", [t(isOutOfSight({ headline }) ? "pair.unseen-has" : "pair.nobody-has"), " ", shown]));
 }
 
-function node(view, instance, name, place, states) {
-  const [severity, text] = standing(view, instance, name);
-  const state = states.find((one) => one.node === name);
-  const ready = severity === "good" && instance.promotable && instance.promotableNode === name && instance.takeover?.expectedMillis;
+function node(view, instance, name, place) {
+  const [severity, text] = nodeStatus(view, instance, name);
+  const ready = severity === "good" && instance.promotable && instance.promotableNode === name && expectedDowntime(instance);
   return h("div", { class: `node${instance.active === name ? " active" : ""}${severity === "alarm" ? " alarm" : ""}`, "data-key": name },
-    h("p", {}, h("b", {}, name), " ", h("small", {}, t(place), name === view.node && ` · ${t("node.here")}`)),
+    h("p", {}, h("b", {}, link("members", { name }, name)), " ", h("small", {}, t(place), name === view.node && ` · ${t("node.here")}`)),
     h("p", {}, mark(severity, text)),
     ready && h("p", {}, h("small", {}, t("pair.takes", { time: duration(ready / 1000) }))),
-    state && h("p", {}, h("small", {}, word("state", state.state), state.pairState && ` · ${word("pair-state", state.pairState)}`,
-      ![null, undefined, "NORMAL", "UNKNOWN"].includes(state.reason) && ` (${word("reason", state.reason)})`)),
     member(view, name) && h("p", {}, h("small", {}, member(view, name).address)));
 }
 
 // How a node stands to the instance, in a word; what has failed on it first.
-function standing(view, instance, name) {
+export function nodeStatus(view, instance, name) {
   const here = (list) => (list ?? []).filter((one) => one.node === name);
   // A service that runs on both nodes is not critical, but clients depend on it at the active one.
   const { situation, what } = instance.headline;
@@ -64,14 +60,21 @@ function standing(view, instance, name) {
   if (failed) {
     return ["alarm", t("pair.fails", { what: failed.name })];
   }
+  // The node's own checks have a colon in their names.
+  const lacking = here(instance.services).filter((one) => !one.name.includes(":") && (stoppedTone(instance, one) || !["RUNNING", "STOPPED"].includes(one.condition)));
+  const names = lacking.map((one) => one.name).join(", ");
+  const tone = lacking.some((one) => stoppedTone(instance, one) === "alarm") ? "alarm" : lacking.every((one) => one.condition === "STARTING") ? "busy" : "warn";
   if (instance.active === name) {
-    return ["good", t("pair.serves")];
+    return names ? [tone, t("pair.serves-without", { names })] : ["good", t("pair.serves")];
   }
   if (instance.active === null && instance.headline.gravity === "BUSY") {
     return instance.holder === name ? ["busy", word("here", "TAKING")] : ["quiet", t("pair.rests")];
   }
   if (here(instance.databases).some((one) => one.role === "RESYNCING")) {
     return ["busy", word("role", "RESYNCING")];
+  }
+  if (instance.promotableNode === name && instance.promotable && names) {
+    return [tone, t("pair.ready-without", { names })];
   }
   if (instance.promotableNode === name) {
     return instance.promotable ? ["good", t("pair.ready")]

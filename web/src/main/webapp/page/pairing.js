@@ -12,7 +12,7 @@ import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
 import { badge, cell, head, sign } from "./parts.js";
-import { protectionCard } from "./protection.js";
+import { protectionLine } from "./protection.js";
 import { bytes, duration, number, said, t, word } from "./text.js";
 import { replicaProgress, stepList } from "./wizard.js";
 
@@ -211,7 +211,7 @@ function page() {
     h("div", { class: "notes", role: "status" }, complaints(model)),
     !model.view ? !model.problem && !model.silent && loading() : [
       stepList("pairing", STEPS, model.step), ["choose", "services"].includes(model.step) && applicationOffer(), contents(),
-      model.step !== "services" && protectionCard(model.view), ["join", "choose"].includes(model.step) && teardownCard(model.view.groups),
+      model.step !== "services" && protectionLine(model.view, true), ["join", "choose"].includes(model.step) && teardownCard(model.view.groups),
     ]);
 }
 

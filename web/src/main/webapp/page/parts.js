@@ -3,7 +3,7 @@
 import { h } from "./dom.js";
 import { t } from "./text.js";
 
-const SIGNS = { good: "✓", away: "i", busy: "…", warn: "!", alarm: "✕", quiet: "–" };
+const SIGNS = { good: "✓", away: "i", busy: "…", warn: "!", alarm: "✕", quiet: "–", refused: "✕" };
 
 export function sign(severity) {
   return h("span", { class: `sign ${severity}`, "aria-hidden": "true" }, SIGNS[severity]);

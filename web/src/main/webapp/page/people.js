@@ -2,20 +2,22 @@
 
 import { buttons, closeButton, openDialog } from "./dialog.js";
 import { h } from "./dom.js";
-import { loadState, openPage, readUntilAnswered, refused } from "./frame.js";
+import { refused } from "./frame.js";
+import { list } from "./list.js";
+import { button, confirmAction, link, openListing, reload } from "./listing.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
-import { cell, head } from "./parts.js";
-import { sortable } from "./sorting.js";
+import { cell } from "./parts.js";
 import { sortBy } from "./sortkey.js";
 import { changeDirectory, changeProvider, readSources, sources } from "./sources.js";
+import { tabs } from "./tabs.js";
 import { clock, t } from "./text.js";
 
 const ROLES = ["viewer", "operator", "administrator"];
 const MARKS = { YES: "✓", WITH_PASSWORD: "✓ *", NO: "–" };
 const $ = (id) => document.getElementById(id);
 
-const model = { accounts: [], tokens: [], permissions: [], silent: null, problem: null };
+const model = { accounts: [], tokens: [], permissions: [] };
 
 async function read() {
   [model.accounts, model.tokens, model.permissions] =
@@ -23,26 +25,21 @@ async function read() {
   await readSources();
 }
 
-function button(key, what, name, kind = "quiet") {
-  return h("button", { type: "button", class: kind, "data-what": what, "data-name": name }, t(key));
-}
-
 function day(iso) {
   return clock(iso, { year: "numeric", month: "short", day: "numeric" });
 }
 
 function accounts() {
-  return h("section", { class: "card", "aria-label": t("people.title") },
-    h("h2", {}, t("people.title")),
-    model.accounts.length === 0 ? h("p", {}, t("people.none")) : sortable(h("table", {},
-      head("who.name", "people.role", "totp.title", "people.since", "people.here", "people.do"),
-      h("tbody", {}, model.accounts.map((one) => h("tr", {},
-        cell("who.name", one.name), cell("people.role", t(`role-of.${one.role}`)), cell("totp.title", t(one.totp ? "totp.on" : "totp.off")),
-        cell("people.since", sortBy(one.since, day(one.since))),
-        // A day in itself, whatever the hour is where this is read.
-        cell("people.here", one.here ? sortBy(one.here, day(`${one.here}T12:00:00`)) : "–"),
-        cell("people.do", h("div", { class: "deeds" }, button("people.change", "account", one.name), one.totp && button("totp.reset", "reset-totp", one.name)))))))),
-    h("p", { class: "actions" }, button("people.add", "add", "", "main")));
+  return list({
+    name: "accounts", title: "people.title", rows: model.accounts, key: (one) => one.name, empty: "people.none", actions: [button("people.add", "add", "", "main")],
+    columns: [
+      ["who.name", (one) => may("audit.read") ? link("audit", { find: one.name }, one.name) : one.name], ["people.role", (one) => t(`role-of.${one.role}`)],
+      ["totp.title", (one) => t(one.totp ? "totp.on" : "totp.off")], ["people.since", (one) => sortBy(one.since, day(one.since))],
+      // A day in itself, whatever the hour is where this is read.
+      ["people.here", (one) => one.here ? sortBy(one.here, day(`${one.here}T12:00:00`)) : "–"],
+    ],
+    menu: (one) => [button("people.change", "account", one.name), one.totp && button("totp.reset", "reset-totp", one.name)],
+  });
 }
 
 function roles() {
@@ -55,34 +52,21 @@ function roles() {
     h("p", { class: "label" }, t("people.star")));
 }
 
+const revoke = ({ name }) => ask(`people/tokens/${encodeURIComponent(name)}`, sent("DELETE"), 15000);
+
 function tokens() {
-  return h("section", { class: "card", "aria-label": t("people.tokens") },
-    h("h2", {}, t("people.tokens")),
-    h("p", { class: "label" }, t("people.tokens-why")),
-    model.tokens.length === 0 ? null : sortable(h("table", {},
-      head("people.program", "people.role", "people.until", "people.by", "people.do"),
-      h("tbody", {}, model.tokens.map((one) => h("tr", {},
-        cell("people.program", one.name), cell("people.role", t(`role-of.${one.role}`)), cell("people.until", sortBy(one.until, day(one.until))),
-        cell("people.by", one.by || "root"), cell("people.do", button("people.remove", "untoken", one.name))))))),
-    h("p", { class: "actions" }, button("people.add-token", "token", "")));
+  return list({
+    name: "tokens", title: "people.tokens", rows: model.tokens, about: t("people.tokens-why"), actions: [button("people.add-token", "token", "", "main")],
+    columns: [
+      ["people.program", (one) => one.name], ["people.role", (one) => t(`role-of.${one.role}`)],
+      ["people.until", (one) => sortBy(one.until, day(one.until))], ["people.by", (one) => one.by || "root"],
+    ],
+    menu: (one) => button("people.remove", "untoken", one.name), bulk: [{ label: "people.remove", about: "people.untoken-why", run: revoke }],
+  });
 }
 
-function draw() {
-  $("name").textContent = t("people.title");
-  document.title = `${t("people.title")} – Understudy`;
-  $("all").replaceChildren(h("div", { class: "notes", role: "alert" }, loadState(model)),
-    ...(may("people.read") && model.loaded ? [accounts(), sources(button), roles(), tokens(),
-      may("audit.read") && h("p", {}, h("a", { href: "audit.html" }, t("nav.open-audit")))] : []).filter(Boolean));
-}
-
-async function redraw(act) {
-  try {
-    await act();
-    model.problem = null;
-  } catch (failed) {
-    model.problem = refused(failed);
-  }
-  draw();
+function contents() {
+  return tabs(["list", "people.title", [accounts(), roles()]], ["tokens", "people.tokens", tokens()], ["sources", "people.external", sources(button)]);
 }
 
 function field(id, key, attributes = {}) {
@@ -114,7 +98,7 @@ function dialog(title, fields, now, act) {
     openDialog(contents, async () => {
       try {
         const next = await act();
-        await redraw(read);
+        await reload();
         next?.();
       } catch (failed) {
         again(refused(failed));
@@ -158,16 +142,13 @@ function addToken() {
   });
 }
 
-function removeToken(name) {
-  dialog(t("people.untoken-title", { name }), [h("p", {}, t("people.untoken-why"))], t("people.remove"),
-    () => ask(`people/tokens/${encodeURIComponent(name)}`, sent("DELETE"), 15000).then(() => undefined));
-}
-
-document.addEventListener("click", (event) => {
-  const { what, name } = event.target.closest("button[data-what]")?.dataset ?? {};
-  const account = model.accounts.find((one) => one.name === name);
-  ({ add, account: () => account && change(account), token: addToken, untoken: () => removeToken(name), "reset-totp": () => resetTotp(name),
-    directory: () => changeDirectory(dialog, refused), provider: () => changeProvider(dialog, refused) })[what]?.();
+openListing({
+  title: "people.title", needs: "people.read", read, contents,
+  clicks: {
+    add, token: addToken, "reset-totp": resetTotp,
+    account: (name) => change(model.accounts.find((one) => one.name === name)),
+    untoken: (name) => confirmAction(t("people.untoken-title", { name }), "people.untoken-why", "people.remove", () => revoke({ name })),
+    directory: () => changeDirectory(dialog, refused),
+    provider: () => changeProvider(dialog, refused),
+  },
 });
-
-openPage({ entered: () => readUntilAnswered({ model, read, draw }), left: () => {}, draw });

@@ -12,13 +12,13 @@ import { said, t } from "./text.js";
  */
 
 /**
- * Returns the card that says what protects the pair and what can still go wrong.
+ * Returns the line that says what protects the pair and what can still go wrong.
  * @param {{ protection?: Protection | null }} view
+ * @param {boolean} [open] whether the risk is shown at once
  */
-export function protectionCard({ protection }) {
-  return protection && h("section", { class: "card", "data-key": "protection" },
-    h("h2", {}, t("cluster.protection")),
-    h("p", {}, said(protection.by), " ", said(protection.risk)),
+export function protectionLine({ protection }, open = false) {
+  return protection && h("section", { class: open ? "card" : "label", "data-key": "protection", "aria-label": t("cluster.protection") },
+    h("details", { open }, h("summary", {}, said(protection.by)), said(protection.risk)),
     protection.warnings.map((warning) => h("p", { class: "problem" }, withCommands(said(warning)))));
 }
 
@@ -34,7 +34,7 @@ export function peerOffForm({ node, casting }, instance) {
     h("p", { class: "problem" }, said({ key: "casting.order", values, text: "" })),
     h("label", {}, h("span", {}, t("action.comment")), h("input", { id: "ask-comment", maxlength: 500, autocomplete: "off" })),
     h("label", { class: "check" }, h("input", { type: "checkbox", id: "ask-off", required: true }), " ", t("peer-off.checked", values)),
-    h("details", {}, h("summary", {}, t("cost.command")), command(`understudy failover ${instance} --peer-is-off`)),
+    h("details", { open }, h("summary", {}, t("cost.command")), command(`understudy failover ${instance} --peer-is-off`)),
     buttons(t("action.now", { action: t("action.FAILOVER") }), true),
   ];
 }

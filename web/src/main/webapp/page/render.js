@@ -1,20 +1,18 @@
 // The Overview: whatever needs somebody in full, what is well in one line each.
 
-import { backupWarning } from "../backup/status.js";
 import { withCommands } from "./command.js";
-import { members } from "./contacts.js";
 import { h } from "./dom.js";
 import { evidenceLines } from "./evidence.js";
 import { banner, linkTo, operation, stale } from "./headline.js";
 import { loading } from "./loading.js";
 import { drawing } from "./pair.js";
 import { sign } from "./parts.js";
-import { protectionCard } from "./protection.js";
+import { protectionLine } from "./protection.js";
 import { assess, clusterAlarm, isOutOfSight } from "./situation.js";
 import { duration, number, t } from "./text.js";
 
 // So many lines are shown without being unfolded.
-const FEW = 12;
+const FEW = 4;
 // A healthy instance must not say "no action is needed" under an alarm of the cluster.
 const NO_ADVICE = { key: "", text: "" };
 const COUNTED = ["alarm", "warn", "busy", "away", "good"];
@@ -30,19 +28,17 @@ export function page(model) {
   const lines = others.flatMap(({ sinceMillis, ...alike }) => Object.entries(sinceMillis).map(([name, since]) =>
     ({ ...alike, name, since, severity: alike.gravity.toLowerCase(), unseen })));
   const all = [...found, ...lines];
-  return h("main", { id: "all", class: model.staleSeconds ? "old" : null },
+  return h("main", { id: "all", class: model.staleSeconds ? "dashboard old" : "dashboard" },
     stale(model),
     operation(model),
     alarm && banner(alarm, h("p", {}, h("a", { href: "alarms.html" }, t("alarms.open")))),
     all.length === 0 ? nothingYet() : all.length > 1 && counts(all),
     all.length > 1 && found.length === 0 && !alarm && allWell(all.length),
     found.map((one) => matter(view, alarm && one.severity === "good" ? { ...one, next: NO_ADVICE } : one, model.evidence[one.instance.name])),
-    backupWarning(model.backup),
-    h("div", { id: "dashboard-slot", "data-key": "dashboard", "data-slot": true }),
     folded("needs", lines.filter((one) => one.severity !== "good")),
     folded("well", lines.filter((one) => one.severity === "good")),
-    protectionCard(view),
-    members(view));
+    h("div", { id: "dashboard-slot", "data-key": "dashboard", "data-slot": true }),
+    protectionLine(view));
 }
 
 function nothingYet() {
@@ -66,8 +62,8 @@ function counts(all) {
 function matter(view, found, evidence) {
   const { name } = found.instance;
   return h("article", { class: "matter", "data-key": name, "aria-label": name },
-    banner(found, found.severity !== "good" && evidenceLines(evidence), h("p", {}, linkTo(name))),
-    h("div", { class: "card" }, drawing(view, found.instance)));
+    banner(found, found.severity !== "good" && evidenceLines(evidence)),
+    h("div", { class: "card" }, h("p", {}, linkTo(name)), drawing(view, found.instance)));
 }
 
 function folded(kind, lines) {

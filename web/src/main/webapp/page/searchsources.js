@@ -117,15 +117,20 @@ async function findMacAddress(text) {
   const wanted = { text: mac, limit: 1 };
   const seen = (await get("aaa/sessions", wanted)).sessions[0] ?? (await get("aaa/logins", wanted)).logins[0];
   const detail = [seen?.user, seen?.device].filter(Boolean).join(" · ");
-  return seen ? { hits: [{ name: mac, detail, href: query("aaa/logins.html", { find: mac }) }], total: 1 } : NONE;
+  return seen ? { hits: [{ name: mac, detail, href: query("aaa/logins.html", { find: mac }) + (seen.since ? "#sessions" : "") }], total: 1 } : NONE;
 }
 
 /** @param {{ name: string, note?: string }} user */
-const userHit = ({ name, note }) => ({ name, detail: note, href: query("aaa/users.html", { name }) });
+const userHit = ({ name, note }) => ({ name, detail: note, href: query("aaa/user.html", { name }) });
 
 /** @param {string} text */
 async function findRadiusUsers(text) {
   const found = await listed("aaa/users", "aaa/users.html", userHit)(macOf(text) ?? text);
+  if (found.total === 0 && !macOf(text)) {
+    // A user of the directory, or a name without an account, is only in the log.
+    const [login] = (await get("aaa/logins", { text, limit: 1 })).logins;
+    return login?.user.toLowerCase().includes(text.toLowerCase()) ? { hits: [userHit({ name: login.user, note: t("aaa.logins") })], total: 1 } : NONE;
+  }
   if (found.total > found.hits.length) {
     // A short name is part of many others, which may all sort before it.
     try {
@@ -147,6 +152,8 @@ const findChatUsers = listed("presence/users", "presence/chat-users.html",
 export const SOURCES = [
   { title: "nav.found-pages", find: findPages },
   { title: "nav.found-instances", needs: "cluster.read", find: findInstances },
+  { title: "members.title", needs: "cluster.read", find: async (text) => matching(text, (await cached("cluster")).members
+    .map((/** @type {{ name: string, address: string }} */ { name, address }) => ({ name, detail: address, href: query("members.html", { name }) }))) },
   { title: "services.title", needs: "cluster.read", find: findServices },
   { title: "nav.found-macs", needs: "aaa.read", part: "aaa", find: findMacAddress },
   { title: "aaa.users", needs: "aaa.read", part: "aaa", find: findRadiusUsers },

@@ -4,23 +4,24 @@ import { teardownCard } from "../protect/teardown.js";
 import { whyUnable } from "./act.js";
 import { command, withCommands } from "./command.js";
 import { copiesPanel } from "./copies.js";
-import { outage, wait } from "./cost.js";
+import { expectedDowntime } from "./cost.js";
 import { h } from "./dom.js";
 import { eventList } from "./event.js";
 import { evidenceLines } from "./evidence.js";
 import { banner, linkTo, operation, stale } from "./headline.js";
 import { lastCopy, lastCopyLoss } from "./lastcopy.js";
+import { list } from "./list.js";
+import { link } from "./listing.js";
 import { loading } from "./loading.js";
 import { may } from "./me.js";
-import { steps } from "./moving.js";
+import { MOVE_COLUMNS, steps } from "./moving.js";
 import { drawing } from "./pair.js";
-import { cell, fact, head, sign } from "./parts.js";
-import { servicesCard } from "./services.js";
+import { fact, sign } from "./parts.js";
+import { hasTrouble, servicesCard } from "./services.js";
 import { setAsideCard } from "./setaside.js";
 import { ACTIONS, assess, offer } from "./situation.js";
-import { sortable } from "./sorting.js";
-import { sortBy } from "./sortkey.js";
-import { both, clock, duration, message, millis, number, said, t, word } from "./text.js";
+import { tabs } from "./tabs.js";
+import { clock, duration, message, number, said, t, word } from "./text.js";
 import { whyPanel } from "./why.js";
 
 const isLoss = ({ key }) => key.startsWith("preview.");
@@ -31,38 +32,39 @@ export function page(model) {
   const { copies, elsewhere, events, evidence, move, name, problem, view, why } = model;
   const group = view?.groups[0];
   if (!group) {
-    return h("main", { id: "all" }, crumb(name), problem ? h("p", { class: "card problem" }, withCommands(problem)) : stale(model) || loading());
+    return h("main", { id: "all" }, problem ? h("p", { class: "card problem" }, withCommands(problem)) : stale(model) || loading());
   }
   const [instance] = group.instances;
   const [found] = assess(view);
   return h("main", { id: "all", class: model.staleSeconds ? "old" : null },
     stale(model),
-    crumb(name),
     elsewhere && h("p", { class: "elsewhere alarm", role: "status" }, sign("alarm"), h("span", {}, said(elsewhere.what)),
       linkTo(elsewhere.instance)),
     operation(model),
     banner(found, evidenceLines(evidence)),
     instance.hold && held(instance.hold),
-    h("section", { class: "card", "data-key": "pair" }, drawing(view, instance, group.states), advice(group, instance)),
-    move && steps(move),
-    h("div", { class: "two even", "data-key": "two" }, actions(model, group, instance), losses(why, instance)),
-    servicesCard(model, instance),
-    instance.copies && h("div", { class: "card", "data-key": "copies" }, copiesPanel(view, instance, copies[name])),
-    setAsideCard(model),
-    past(model.moves ?? []),
-    h("section", { class: "card", id: "last", "data-key": "last" }, h("h2", {}, t("section.events")), eventList(events, name)),
-    teardownCard([group], name),
-    h("details", { class: "card", id: "why", "data-key": "why" }, h("summary", {}, h("h2", {}, t("action.why"))),
-      h("p", {}, h("strong", {}, group.name), " ", group.description),
-      h("dl", {}, facts(view, group, instance)),
-      whyPanel(why && { ...why, facts: why.facts.filter((one) => !isLoss(one)) })));
+    tabs(
+      ["overview", "nav.overview", [
+        h("section", { class: "card", "data-key": "pair" }, drawing(view, instance), advice(group, instance)),
+        move && steps(move),
+        h("div", { class: "two even", "data-key": "two" }, actions(model, group, instance), losses(why, instance)),
+      ]],
+      ["services", "services.and-data", [servicesCard(model, instance), setAsideCard(model)], (hasTrouble(instance) || model.setAside.length > 0) && sign("warn")],
+      instance.copies && ["backups", "clusterbackup.title", h("div", { class: "card", "data-key": "copies" }, copiesPanel(view, instance, copies[name]))],
+      ["past", "moves.title", h("div", { id: "past" }, past(model.moves ?? []))],
+      ["last", "events.title", h("section", { class: "card", id: "last" }, eventList(events, name))],
+      ["why", "instance.details", [
+        h("section", { class: "card", id: "why", "data-key": "why" }, h("h2", {}, group.name, " ", h("small", {}, group.description)),
+          h("dl", {}, facts(view, group, instance), group.states.map(nodeState)),
+          whyPanel(why && { ...why, facts: why.facts.filter((one) => !isLoss(one)) })),
+        teardownCard([group], name),
+      ]]));
 }
 
-function crumb(name) {
-  return h("nav", { class: "crumb", "data-key": "crumb", "aria-label": name },
-    h("a", { href: "index.html" }, t("page.overview")),
-    [["#services", "services.title"], ["#past", "moves.title"], ["#last", "events.title"], ["#why", "action.why"]]
-      .map(([href, key]) => h("a", { href }, t(key))));
+// In the words of the systems that Understudy replaces.
+function nodeState({ node, state, pairState, reason }) {
+  return h("div", {}, h("dt", {}, node), h("dd", {}, word("state", state), pairState && ` · ${word("pair-state", pairState)}`,
+    ![null, undefined, "NORMAL", "UNKNOWN"].includes(reason) && ` (${word("reason", reason)})`));
 }
 
 function held(hold) {
@@ -92,15 +94,16 @@ function actions(model, group, instance) {
     h("ul", { class: "rows" },
       open.map(({ kind, can }) => row(kind, cost(model, instance, kind, can))),
       !instance.hold && row("HOLD", t("act.hold"), "hold")),
+    may("instance.rehearse") && h("p", {}, link("rehearsals", { instance: instance.name }, t("rehearsals.title"))),
     shut.length > 0 && h("details", {}, h("summary", {}, t("act.not-now", { number: number(shut.length) })),
       h("dl", { class: "reasons" }, shut.map(({ kind, can }) =>
         fact(`action.${kind}`, t(`button.${can.why}`), whyUnable(instance, can).map((reason) => ` ${reason}`))))));
 }
 
 // What comes of it, for how long clients wait, what is lost.
-function cost({ copies, moves }, instance, kind, can) {
+function cost({ copies }, instance, kind, can) {
   const values = { instance: instance.name, active: can.active, target: can.target };
-  const { about } = wait(instance, moves ?? []);
+  const about = expectedDowntime(instance);
   return [t(`confirm.${kind}`, values), COSTLY.includes(kind) && [
     " ", lastCopy(instance, copies[instance.name]) ? t("cost.last-copy") : about === null ? null : t("act.wait", { time: duration(about / 1000) }), " ",
     can.loss ? t("confirm.FAILOVER-loss", values) : lastCopyLoss(instance, copies[instance.name], can.target) ?? t("act.no-loss"),
@@ -116,17 +119,10 @@ function losses(why, instance) {
 }
 
 function past(moves) {
-  return h("section", { class: "card", id: "past", "data-key": "past" }, h("h2", {}, t("moves.title")),
-    moves.length === 0 ? h("p", {}, t("moves.none")) : sortable(h("table", { class: "moves" },
-      head("events.when", "events.what", "moves.why", "moves.outage"),
-      h("tbody", {}, moves.map((move) => h("tr", { "data-key": move.epoch, class: move.succeeded ? null : "alarm" },
-        cell("events.when", h("time", { datetime: move.time }, both(move.time))),
-        cell("events.what", h("details", {},
-          h("summary", {}, t(move.succeeded ? "moves.what" : "moves.failed", { kind: word("movekind", move.kind), from: move.from, to: move.to })),
-          h("ol", { class: "phases" }, move.phases.filter((one) => one.millis !== null).map((one) =>
-            h("li", {}, word("movephase", one.phase), " ", h("small", {}, millis(one.millis))))))),
-        cell("moves.why", word("reason", move.reason)),
-        cell("moves.outage", move.succeeded ? sortBy(outage(move), duration(outage(move) / 1000)) : "–")))))));
+  return list({
+    name: "moves", title: "moves.title", rows: moves, key: (move) => move.epoch, empty: "moves.none", tone: (move) => !move.succeeded && "alarm",
+    columns: MOVE_COLUMNS,
+  });
 }
 
 function facts(view, group, instance) {

@@ -1,10 +1,13 @@
 // The services and databases of an instance: how each stands, and what can be done to it on either node.
 
+import { actionMenu } from "./actionmenu.js";
 import { directorySeverity, directoryTable } from "./directories.js";
 import { h } from "./dom.js";
-import { badge, cell, head, sign } from "./parts.js";
+import { link } from "./listing.js";
+import { badge, cell, head } from "./parts.js";
 import { serviceButtons, serviceFigures } from "./servicecontrols.js";
 import { logPanel } from "./servicelog.js";
+import { stoppedTone } from "./situation.js";
 import { sortable } from "./sorting.js";
 import { sortBy } from "./sortkey.js";
 import { bytes, duration, message, number, t, word } from "./text.js";
@@ -13,30 +16,28 @@ const SERVICE = { RUNNING: "good", STARTING: "busy", STOPPED: "quiet" };
 const DATABASE = { PRIMARY: "good", STANDBY: "good", RESYNCING: "busy", STOPPED: "quiet" };
 const grave = ({ severity }) => ["alarm", "warn"].includes(severity);
 
-// Where all is well, one line that unfolds.
-export function servicesCard({ log }, instance) {
+function parts(instance) {
   const services = (instance.services ?? []).map((one) =>
-    ({ ...one, severity: one.byHand ? "warn" : SERVICE[one.condition] ?? "alarm" }))
+    ({ ...one, severity: stoppedTone(instance, one) || (SERVICE[one.condition] ?? "alarm") }))
     // What a standby does not run need not be said, unless its failure there caused the last move.
     .filter((one) => one.condition !== "STOPPED" || one.byHand || one.problem || !instance.active || one.node === instance.active
       || (one.critical && one.node === instance.lastMove?.from && instance.lastMove.reason?.includes("CRITICAL_SERVICE")));
   const databases = (instance.databases ?? []).map((one) => ({ ...one, severity: DATABASE[one.role] ?? "alarm" }));
   const directories = (instance.files ?? []).map((one) => ({ ...one, severity: directorySeverity(one) }));
-  const all = [...services, ...databases, ...directories];
-  if (all.length === 0) {
-    return null;
-  }
-  const bad = all.filter(grave);
-  const contents = [
-    services.length > 0 && table(services.sort((a, b) => grave(b) - grave(a)), instance),
-    databases.length > 0 && databaseTable(databases),
-    directories.length > 0 && directoryTable(directories),
+  return { services, databases, directories };
+}
+
+export const hasTrouble = (instance) => Object.values(parts(instance)).flat().some(grave);
+
+// `node` limits it to one node, for that node's page.
+export function servicesCard({ log }, instance, node) {
+  const [services, databases, directories] = Object.values(parts(instance)).map((all) => all.filter((one) => !node || one.node === node));
+  return h("section", { class: "card", id: !node && "services", "data-key": `services-${instance.name}` },
+    h("h2", {}, node ? link("instance", { name: instance.name }, instance.name) : t("services.and-data")),
+    services.length > 0 ? table(services.sort((a, b) => grave(b) - grave(a)), instance) : !instance.services?.length && h("p", {}, t("dashboard.no-services")),
     log && logPanel(log),
-  ];
-  const title = h("h2", {}, t("services.and-data"));
-  return bad.length > 0 ? h("section", { class: "card", id: "services", "data-key": "trouble" }, title, contents)
-    : h("details", { class: "card", id: "services", "data-key": "services" }, h("summary", {}, title, " ", sign("good"),
-      t("services.well", { services: number(services.length), databases: number(databases.length) })), contents);
+    databases.length > 0 && databaseTable(databases),
+    directories.length > 0 && directoryTable(directories));
 }
 
 function table(services, instance) {
@@ -52,7 +53,7 @@ function table(services, instance) {
         service.problem && !service.byHand && h("p", { class: "problem" }, message(service)),
         service.endings > 0 && h("p", { class: "because" }, t("services.endings", { count: number(service.endings) }), " ", message(service, "lastEnding"))),
       cell("services.use", sortBy(service.use?.cpuPercent, h("small", {}, serviceFigures(service) || "–"))),
-      cell("services.do", h("div", { class: "buttons" }, serviceButtons(service, instance))))))));
+      cell("services.do", actionMenu(`${instance.name}/${service.name}@${service.node}`, service.name, serviceButtons(service, instance))))))));
 }
 
 function databaseTable(databases) {

@@ -2,6 +2,7 @@
 
 import { h } from "./dom.js";
 import { $ } from "./form.js";
+import { attempt, reload } from "./listing.js";
 import { ask } from "./node.js";
 import { cell, head } from "./parts.js";
 import { columnChoices, isMapped, parsedRows, showChoices, withChoice } from "./sheetcolumns.js";
@@ -18,6 +19,7 @@ const AUTOMATIC = { columns: ["auto"], headingRow: "" };
 // `mapped` is the last preview with the choice that led to it. It stays while the next is loaded, or if that is refused.
 const model = { file: null, encoding: "", choice: AUTOMATIC, mapped: null, report: null, past: [], done: false };
 let hooks = {};
+let drawn = 0;
 let queue = Promise.resolve();
 
 export async function readSheets(part, kind) {
@@ -67,13 +69,13 @@ function past() {
         : h("button", { type: "button", class: "quiet", "data-sheet": "undo", "data-id": one.id, disabled: isBusy() }, t("sheet.undo"))))))));
 }
 
-// `act` does something and shows what came of it; `read` reads the page anew.
-export function sheets(part, kind, act, read) {
+export function sheets(part, kind) {
   if (kind !== hooks.kind) {
     Object.assign(model, { file: null, mapped: null, report: null });
   }
-  hooks = { part, kind, act, read };
-  return h("section", { class: "card", "aria-label": t("sheet.title") },
+  hooks = { part, kind };
+  // A new key replaces the fields, so that the same file can be chosen again.
+  return h("section", { class: "card", "aria-label": t("sheet.title"), "data-key": `sheets-${drawn++}` },
     h("h2", {}, t("sheet.title")),
     h("p", { class: "label" }, t(`${part}.sheet-${kind}`)),
     h("div", { class: "file" },
@@ -91,7 +93,7 @@ async function look(choice) {
   const { file, encoding } = model;
   const isCurrent = () => file === model.file && encoding === model.encoding && choice === model.choice;
   Object.assign(model, { choice, report: null, done: false });
-  await hooks.act(async () => {
+  await attempt(async () => {
     try {
       const report = await inTurn(() => isCurrent() && upload(true));
       if (isCurrent()) {
@@ -129,20 +131,20 @@ document.addEventListener("click", (event) => {
   const { sheet, id } = event.target.closest("button[data-sheet]")?.dataset ?? {};
   // Without a report, the preview on the page is of an earlier choice.
   if (sheet === "bring" && model.report) {
-    hooks.act(async () => {
+    attempt(async () => {
       const previewed = model.report;
       const report = await inTurn(() => upload(false));
       // The user may have chosen another file or mapping meanwhile.
       if (model.report === previewed) {
         Object.assign(model, { report, done: report.id > 0 });
       }
-      await hooks.read();
+      await reload();
     });
   } else if (sheet === "undo") {
-    hooks.act(async () => {
+    attempt(async () => {
       await inTurn(() => withProgress("UNDOING", () => ask(`${hooks.part}/imports/${id}`, { method: "DELETE" }, UNDO_MILLIS)));
       Object.assign(model, { mapped: null, report: null });
-      await hooks.read();
+      await reload();
     });
   }
 });

@@ -22,6 +22,15 @@ export function severity(instance) {
   return instance.headline.gravity.toLowerCase();
 }
 
+// The tone of a service that is stopped where it should run; false for any other.
+export function stoppedTone(instance, { condition, byHand, critical, mode, name, node }) {
+  if (condition !== "STOPPED" || !(byHand || critical && node === instance.active && mode === "AUTOMATIC")) {
+    return false;
+  }
+  const onBoth = instance.services.some((one) => one.name === name && one.node !== node && (one.byHand || one.condition !== "STOPPED"));
+  return node === instance.active && (critical || onBoth) ? "alarm" : "warn";
+}
+
 // The node that answers is cut off: another one may serve the instance.
 export function isOutOfSight({ headline }) {
   return ["cut-off", "waits-for-peer"].includes(headline.situation);

@@ -3,6 +3,7 @@
 import { h } from "./dom.js";
 import { comparator, keyOf } from "./sortkey.js";
 import { t } from "./text.js";
+import { parameter, setParameters } from "./urlstate.js";
 
 /** @typedef {{ column: string, descending: boolean }} Order `column` is the text key of a heading */
 
@@ -14,54 +15,7 @@ const chosen = new Map();
 /** @type {Map<string, ServerOrder>} */
 const paged = new Map();
 
-/** The order of a paged list, as its route's parameter `sort`. */
-export class ServerOrder {
-  /**
-   * @param {Record<string, string>} columns the route's name for each heading that it can sort by
-   * @param {string} initial the route's default order
-   * @param {() => unknown} reload reads and draws the first page
-   */
-  constructor(columns, initial, reload) {
-    this.columns = columns;
-    this.reload = reload;
-    this.wanted = initial;
-    this.shown = initial;
-  }
-
-  /**
-   * Returns the order to request. A further page continues the rows that are shown.
-   * @param {string} [after] the page's cursor
-   */
-  parameter(after) {
-    return after ? this.shown : this.wanted;
-  }
-
-  /**
-   * Records that a page will be shown. Returns false if the order has changed since its request.
-   * @param {string} sort
-   * @param {string} [after]
-   */
-  accept(sort, after) {
-    if (sort !== this.parameter(after)) {
-      return false;
-    }
-    this.shown = sort;
-    return true;
-  }
-
-  /** @returns {Order} */
-  current() {
-    const name = this.shown.replace(/^-/, "");
-    return { column: Object.keys(this.columns).find((key) => this.columns[key] === name) ?? "", descending: name !== this.shown };
-  }
-
-  /** @param {string} column */
-  toggle(column) {
-    const name = this.columns[column];
-    this.wanted = this.shown === name ? `-${name}` : name;
-    this.reload();
-  }
-}
+/** @typedef {import("./pagedrows.js").PagedRows} ServerOrder */
 
 /** @param {HTMLTableElement} table */
 const headingsOf = (table) => [...table.tHead?.rows[0].cells ?? []];
@@ -79,7 +33,7 @@ const tablesWith = (id) => [...document.querySelectorAll("table")].filter((table
  * @param {ServerOrder} [serverOrder]
  */
 export function sortable(table, serverOrder) {
-  if (!(table instanceof HTMLTableElement) || table.tBodies[0].rows.length < 2) {
+  if (!(table instanceof HTMLTableElement) || table.tBodies[0].rows.length < 2 || serverOrder?.defaultOrder === "") {
     return table;
   }
   const headings = headingsOf(table);
@@ -88,7 +42,7 @@ export function sortable(table, serverOrder) {
   table.rows[0].dataset.label = t("nav.sort-by");
   for (const heading of headings) {
     const column = columnOf(heading);
-    if (serverOrder ? column in serverOrder.columns : !ACTIONS.test(column)) {
+    if (serverOrder ? column in serverOrder.columns : column && !ACTIONS.test(column)) {
       heading.append(h("button", { type: "button", "data-sort": column }, [...heading.childNodes]));
     }
   }
@@ -97,6 +51,10 @@ export function sortable(table, serverOrder) {
     markHeading(table, serverOrder.current());
   } else {
     [...table.tBodies[0].rows].forEach((row, position) => { row.dataset.position = String(position); });
+    const linked = parameter(table.dataset.parameter ?? "");
+    if (linked) {
+      chosen.set(id, { column: linked.replace(/^-/, ""), descending: linked.startsWith("-") });
+    }
     sortRows(table, chosen.get(id));
   }
   keepFocus(table);
@@ -159,7 +117,13 @@ function toggle(id, column) {
   } else {
     chosen.set(id, { column, descending: before?.column === column });
   }
-  tablesWith(id).forEach((table) => sortRows(table, chosen.get(id)));
+  const order = chosen.get(id);
+  for (const table of tablesWith(id)) {
+    sortRows(table, order);
+    if (table.dataset.parameter) {
+      setParameters({ [table.dataset.parameter]: order ? `${order.descending ? "-" : ""}${column}` : "" });
+    }
+  }
 }
 
 document.addEventListener("click", ({ target }) => {

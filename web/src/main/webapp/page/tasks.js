@@ -1,7 +1,9 @@
 // The scheduled tasks, with the last result and the next time of each.
 
 import { h } from "./dom.js";
-import { get, mark, openListing, small, table } from "./listing.js";
+import { list } from "./list.js";
+import { get, mark, openListing, small } from "./listing.js";
+import { sortBy } from "./sortkey.js";
 import { message, minute, t } from "./text.js";
 
 /**
@@ -11,8 +13,8 @@ import { message, minute, t } from "./text.js";
 
 const SEVERITY = { RUNNING: "good", DONE: "good", FAILED: "alarm", SKIPPED: "warn" };
 
-/** @type {{ view: { tasks: Task[], unanswered: string[] } | null, silent: string | null, problem: string | null }} */
-const model = { view: null, silent: null, problem: null };
+/** @type {{ view: { tasks: Task[], unanswered: string[] } | null }} */
+const model = { view: null };
 
 /** @type {[string, (task: Task) => unknown][]} */
 const COLUMNS = [
@@ -21,17 +23,18 @@ const COLUMNS = [
   ["task.column.last", ({ last }) =>
     last ? [mark(SEVERITY[last.outcome], t(`task.outcome.${last.outcome}`)), small(minute(last.time)), small(message(last))] : "–"],
   ["task.column.next", (task) =>
-    [task.next ? minute(task.next) : "–", small(task.schedule && `${task.schedule} (${task.zone})`), small(message(task, "waitingFor"))]],
+    [task.next ? sortBy(task.next, minute(task.next)) : "–", small(task.schedule && `${task.schedule} (${task.zone})`), small(message(task, "waitingFor"))]],
 ];
 
 function contents() {
-  return [model.view && h("section", { class: "card" },
-    model.view.unanswered.map((node) => h("p", { class: "problem" }, t("task.unanswered", { 0: node }))),
-    table(model.view.tasks, "task.none", ...COLUMNS))];
+  return [
+    model.view?.unanswered.map((node) => h("p", { class: "note warn" }, t("task.unanswered", { 0: node }))),
+    list({ name: "tasks", title: "nav.tasks", rows: model.view?.tasks ?? [], empty: "task.none", columns: COLUMNS }),
+  ];
 }
 
 async function read() {
   model.view = await get("tasks");
 }
 
-openListing({ title: "nav.tasks", needs: "cluster.read", model, read, contents, clicks: {}, searched: null });
+openListing({ title: "nav.tasks", needs: "cluster.read", read, contents, pollMillis: 10000 });

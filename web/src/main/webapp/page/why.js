@@ -2,7 +2,7 @@
 
 import { withCommands } from "./command.js";
 import { h } from "./dom.js";
-import { because, bytes, duration, millis, said, t } from "./text.js";
+import { because, bytes, duration, said, t } from "./text.js";
 
 export function whyPanel(explanation) {
   if (!explanation) {
@@ -17,7 +17,7 @@ export function whyPanel(explanation) {
 function nodePart(node) {
   const actions = [...new Set(node.whyNot.map((one) => one.action))];
   return h("div", { "data-key": `why-${node.node}` },
-    h("h4", {}, node.node),
+    h("h3", {}, node.node),
     node.answered && promotable(node.promotable),
     h("ul", {}, node.facts.map((fact) => h("li", {}, withCommands(said(fact))))),
     actions.map((action) => [
@@ -38,7 +38,7 @@ function promotable(one) {
   });
   if (one.promotable) {
     return h("p", {}, t("instance.why-can", {
-      node: one.node, outage: millis(one.expectedOutageMillis), longest: millis(one.longestOutageMillis),
+      node: one.node, outage: duration(one.expectedOutageMillis / 1000), longest: duration(one.longestOutageMillis / 1000),
     }), " ", loss);
   }
   return h("p", {}, t("instance.why-cannot", { node: one.node }), " ", because(one.reasons, one.node).join(" "), " ", loss);

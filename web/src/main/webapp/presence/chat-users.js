@@ -2,24 +2,20 @@
 
 import { h } from "../page/dom.js";
 import { $, field, form, save, send } from "../page/form.js";
-import { actions, button, card, choice, deeds, get, mark, openListing, small, table } from "../page/listing.js";
+import { groupPicker } from "../page/grouppicker.js";
+import { list } from "../page/list.js";
+import { attempt, button, choice, confirmAction, get, mark, openListing, reload } from "../page/listing.js";
 import { may } from "../page/me.js";
+import { PagedRows, fromRoute } from "../page/pagedrows.js";
 import { readSheets, sheets } from "../page/sheets.js";
-import { ServerOrder, sortable } from "../page/sorting.js";
+import { tabs } from "../page/tabs.js";
 import { number, t } from "../page/text.js";
 
-const wanted = new URLSearchParams(location.search);
-const model = { text: wanted.get("find") ?? "", home: wanted.get("home") ?? "", state: null, found: null, total: 0, next: "", silent: null, problem: null };
-const order = new ServerOrder({ "presence.name": "name", "presence.home": "home" }, "name", () => act(() => read()));
+const rows = new PagedRows(fromRoute("presence/users"), { filters: ["home"], sort: { "presence.name": "name", "presence.home": "home" } });
+const model = { state: null };
 
-async function read(after = "") {
-  const { text, home } = model;
-  const sort = order.parameter(after);
-  const page = await get("presence/users", { text, home, sort, after });
-  model.state = await get("presence");
-  if (text === model.text && home === model.home && order.accept(sort, after)) {
-    Object.assign(model, { found: after ? [...model.found, ...page.users] : page.users, total: page.total, next: page.next });
-  }
+async function read() {
+  [model.state] = await Promise.all([get("presence"), rows.read()]);
   if (may("presence.change")) {
     await readSheets("presence", "users");
   }
@@ -30,62 +26,53 @@ const path = (name) => `presence/users/${encodeURIComponent(name)}`;
 
 function home(user) {
   const address = model.state.homes.find((one) => one.name === user.home)?.address;
-  return user.home ? [user.home, small([address, user.pinned && t("presence.pinned")].filter(Boolean).join(" · "))] : mark("warn", t("presence.no-home"));
+  return user.home ? [user.home, " ", h("small", {}, [address, user.pinned && t("presence.pinned")].filter(Boolean).join(" · "))] : mark("warn", t("presence.no-home"));
 }
+
+const remove = ({ name }) => send("DELETE", path(name));
 
 function users() {
   const change = may("presence.change");
-  return card("presence.users",
-    model.total > 0 && small(t("presence.shown", { shown: number(model.found.length), total: number(model.total) })),
-    sortable(table(model.found, model.text || model.home ? "presence.none-fits" : "presence.no-users",
-      ["presence.name", (one) => [`${one.name}@${model.state.domain}`, small(one.directory && t("presence.directory")),
+  return list({
+    name: "users", title: "presence.users", rows, search: "presence.name", empty: "presence.no-users",
+    actions: change && [button("presence.add", "add", "", "main"), button("presence.export", "export")],
+    filters: [{ name: "home", label: "presence.home", options: [["", `${t("presence.home")}: ${t("presence.any-home")}`], ...homes()] }],
+    columns: [
+      ["presence.name", (one) => [`${one.name}@${model.state.domain} `, one.directory && h("small", {}, t("presence.directory"), " "),
         (one.disabled || one.suspended) && mark("warn", t(one.disabled ? "presence.blocked" : "presence.suspended"))]],
-      ["presence.home", home], ["presence.groups", (one) => one.groups.join(", ") || "–"],
-      ["presence.waiting", (one) => number(one.waiting)],
-      change && ["presence.do", (one) => deeds(button("presence.change", "change", one.name), button("presence.remove", "remove", one.name))]), order),
-    actions(change && button("presence.add", "add", "", "main"), model.next && button("presence.more", "more"), change && button("presence.export", "export")));
-}
-
-function contents() {
-  return !model.found ? [] : [
-    h("form", { id: "search", class: "card find", role: "search", "aria-label": t("presence.search") },
-      h("label", {}, h("span", {}, t("presence.name")), h("input", { type: "search", id: "find", value: model.text })),
-      choice("find-home", "presence.home", [["", t("presence.any-home")], ...homes()], model.home),
-      h("button", { type: "submit" }, t("presence.search"))),
-    users(), may("presence.change") && sheets("presence", "users", act, read),
-  ];
+      ["presence.home", home], ["presence.groups", (one) => one.groups.join(", ") || "–"], ["presence.waiting", (one) => number(one.waiting)],
+    ],
+    menu: change && (({ name }) => [button("presence.change", "change", name), button("presence.remove", "remove", name)]),
+    bulk: change && [{ label: "presence.remove", about: "presence.remove-why", run: remove }],
+  });
 }
 
 // Without `user` it asks for a new one.
 function edit(user) {
+  const groups = groupPicker("presence.groups", rows.rows.flatMap((one) => one.groups).sort(), user?.groups ?? []);
   const unchosen = t(model.state.assignment === "NONE" ? "presence.no-choice" : "presence.even");
   form(user?.name ?? t("presence.add"), [h("div", { class: "form" },
     !user && field("ask-name", "presence.name", { required: true, maxlength: 200 }),
     field("ask-password", "presence.password", { type: "password", autocomplete: "new-password" }, user ? "presence.password-stays" : "presence.password-hint"),
     choice("ask-home", "presence.home", [["", unchosen], ...homes()], user?.pinned ? user.home : ""),
-    field("ask-groups", "presence.groups", { value: user?.groups.join(", ") ?? "", maxlength: 700 }, "presence.contact-groups-hint"),
+    groups.element,
     user && h("label", { class: "check" }, h("input", { type: "checkbox", id: "ask-disabled", checked: user.disabled }), " ", t("presence.blocked")))],
   t("presence.save"), async () => {
     await send(user ? "PUT" : "POST", path(user?.name ?? $("ask-name").value), {
       password: $("ask-password").value || null, home: $("ask-home").value, version: user?.version,
-      groups: user || $("ask-groups").value ? [$("ask-groups").value] : null, disabled: user && $("ask-disabled").checked,
+      groups: user || groups.value().length > 0 ? groups.value() : null, disabled: user && $("ask-disabled").checked,
     });
-    await act(() => read());
+    await reload();
   }, user ? "ask-password" : "ask-name");
 }
 
-function remove(name) {
-  form(name, [h("p", {}, t("presence.remove-why"))], t("presence.remove").replace(/…$/, ""), async () => {
-    await send("DELETE", path(name));
-    await act(() => read());
-  });
-}
-
-const act = openListing({
-  title: "presence.users", needs: "presence.users", model, read, contents,
-  searched: () => Object.assign(model, { text: $("find").value, home: $("find-home").value }),
+openListing({
+  title: "presence.users", needs: "presence.users", read,
+  contents: () => tabs(["list", "dashboard.users", users()], may("presence.change") && ["import", "sheet.title", sheets("presence", "users")]),
   clicks: {
-    add: () => edit(), change: (name) => edit(model.found.find((one) => one.name === name)), remove,
-    more: () => act(() => read(model.next)), export: () => act(() => save("presence/table", "users.csv")),
+    add: () => edit(),
+    change: (name) => edit(rows.rows.find((one) => one.name === name)),
+    remove: (name) => confirmAction(name, "presence.remove-why", "presence.remove", () => remove({ name })),
+    export: () => attempt(() => save("presence/table", "users.csv")),
   },
 });

@@ -1,17 +1,16 @@
 // The homes with how many of their users are at which node, and each node's server with its counters.
 
 import { h } from "../page/dom.js";
-import { $, field, form, query, send } from "../page/form.js";
-import { refused } from "../page/frame.js";
-import { actions, button, card, get, mark, openListing, small, table } from "../page/listing.js";
+import { $, field, form, send } from "../page/form.js";
+import { redraw } from "../page/frame.js";
+import { list } from "../page/list.js";
+import { actions, attempt, button, card, get, link, mark, openListing, reload, small } from "../page/listing.js";
 import { may } from "../page/me.js";
-import { isSignedIn } from "../page/node.js";
 import { request } from "../page/request.js";
-import { sortable } from "../page/sorting.js";
 import { number, t } from "../page/text.js";
 
 const AGAIN = 2000;
-const model = { state: null, silent: null, problem: null };
+const model = { state: null };
 
 async function read() {
   model.state = await get("presence");
@@ -33,18 +32,21 @@ const where = (home) => model.state.servers.map((one) => h("div", {},
   h("progress", { max: Math.max(1, home.users), value: at(home, one), "aria-hidden": "true" }), " ", `${one.node}:\u00a0${number(at(home, one))}`));
 
 function homes() {
-  const { homes: all, homeless, waiting, assignment, domain } = model.state;
-  return card("presence.homes",
-    small(`${domain} · ${t(`presence.assignment-${assignment}`)}`),
-    model.state.webClient && h("p", {}, t("presence.web-client"), " ", h("a", { href: model.state.webClient }, model.state.webClient)),
-    sortable(table(all, "presence.no-homes",
-      ["presence.home", (one) => [h("a", { href: query("../instance.html", { name: one.name }) }, one.name), small(one.address, "mono")]],
-      ["presence.served", served],
-      ["presence.homed", (one) => may("presence.users") ? h("a", { href: query("chat-users.html", { home: one.name }) }, number(one.users)) : number(one.users)],
-      ["presence.where", where])),
-    homeless > 0 && h("p", {}, mark("warn", t("presence.homeless", { count: number(homeless) }))),
-    small(t("presence.waiting-all", { count: number(waiting) })),
-    actions(may("presence.move") && all.some((one) => astray(one) > 0) && button("presence.send-home", "send-home")));
+  const { homes: all, homeless, waiting, assignment, domain, webClient } = model.state;
+  return list({
+    name: "homes", title: "presence.homes", titled: true, rows: all, empty: "presence.no-homes",
+    actions: [may("presence.move") && all.some((one) => astray(one) > 0) && button("presence.send-home", "send-home")],
+    about: [
+      h("p", {}, `${domain} · ${t(`presence.assignment-${assignment}`)} · ${t("presence.waiting-all", { count: number(waiting) })}`),
+      webClient && h("p", {}, t("presence.web-client"), " ", h("a", { href: webClient }, webClient)),
+      homeless > 0 && mark("warn", t("presence.homeless", { count: number(homeless) })),
+    ],
+    columns: [
+      ["presence.home", ({ name, address }) => [link("instance", { name }, name), small(address, "mono")]], ["presence.served", served],
+      ["presence.homed", (one) => may("presence.users") ? link("presence/chat-users", { home: one.name }, number(one.users)) : number(one.users)],
+      ["presence.where", where],
+    ],
+  });
 }
 
 function condition(one) {
@@ -62,12 +64,15 @@ function condition(one) {
 const counter = (name) => (one) => [number(one.counters[name]), small(name, "counter-name")];
 
 function servers() {
-  return card("presence.servers",
-    sortable(table(model.state.servers, "presence.no-servers",
-      ["presence.node", (one) => [one.node, small(one.report.version && `ejabberd ${one.report.version}`)]], ["presence.state", condition],
-      ["presence.active", counter("JsmSessionsClient")], ["presence.inactive", counter("JsmSessionsClientInactive")],
-      ["presence.composed", counter("JsmSessionsComposed")],
-      may("presence.move") && ["presence.do", (one) => one.drained ? button("presence.undrain", "undrain", one.node) : button("presence.drain", "drain", one.node)])));
+  return list({
+    name: "servers", title: "presence.servers", titled: true, rows: model.state.servers, key: (one) => one.node, empty: "presence.no-servers",
+    columns: [
+      ["presence.node", (one) => [link("members", { name: one.node }, one.node), small(one.report.version && `ejabberd ${one.report.version}`)]],
+      ["presence.state", condition], ["presence.active", counter("JsmSessionsClient")],
+      ["presence.inactive", counter("JsmSessionsClientInactive")], ["presence.composed", counter("JsmSessionsComposed")],
+    ],
+    menu: may("presence.move") && ((one) => one.drained ? button("presence.undrain", "undrain", one.node) : button("presence.drain", "drain", one.node)),
+  });
 }
 
 function highAvailability(group) {
@@ -78,12 +83,12 @@ function highAvailability(group) {
 }
 
 function groups() {
-  return model.state.groups.length > 0 && card("presence.redundancy-groups",
-    table(model.state.groups, "presence.no-servers",
-      ["presence.group", (one) => one.name], ["presence.nodes", (one) => one.nodes.join(", ")], ["presence.ha", highAvailability],
-      may("configuration.change") && ["presence.do", (one) => one.highAvailability
-        ? button("presence.ha-turn-off", "ha-off", one.name) : button("presence.turn-on", "ha-on", one.name)]),
-    actions(may("configuration.change") && button("presence.add-group", "add-group")));
+  const change = may("configuration.change");
+  return model.state.groups.length > 0 && list({
+    name: "groups", title: "presence.redundancy-groups", titled: true, rows: model.state.groups, actions: change && [button("presence.add-group", "add-group")],
+    columns: [["presence.group", (one) => one.name], ["presence.nodes", (one) => one.nodes.join(", ")], ["presence.ha", highAvailability]],
+    menu: change && ((one) => one.highAvailability ? button("presence.ha-turn-off", "ha-off", one.name) : button("presence.turn-on", "ha-on", one.name)),
+  });
 }
 
 function addGroup() {
@@ -94,7 +99,7 @@ function addGroup() {
     field("ask-addresses", "pairing.address", { required: true, placeholder: "10.78.0.103/24, 10.78.0.104/24" }))],
   t("presence.save"), async () => {
     await request("POST", "services/presence/enable?dryRun=false", { group: $("ask-group").value.trim(), nodes: list("ask-nodes"), addresses: list("ask-addresses") });
-    await act(read);
+    await reload();
   }, "ask-group");
 }
 
@@ -102,7 +107,7 @@ function addGroup() {
 async function setHighAvailability(method, name) {
   const { highAvailability: on } = await send(method, `groups/${encodeURIComponent(name)}/high-availability`);
   model.state.groups.find((one) => one.name === name).highAvailability = on;
-  act.draw();
+  redraw();
 }
 
 function dual() {
@@ -111,41 +116,29 @@ function dual() {
     actions(may("presence.change") && assignment !== "NONE" && button(on ? "presence.turn-off" : "presence.turn-on", "dual", String(!on))));
 }
 
-const change = (method, path) => act(async () => { model.state = await send(method, path); });
+const change = (method, path) => attempt(async () => { model.state = await send(method, path); });
 
 function confirmed(title, why, values, method, path) {
   form(t(title), [h("p", {}, t(why, values))], t(title).replace(/…$/, ""), async () => {
     model.state = await send(method, path);
-    await act(() => {});
+    await attempt(() => {});
   });
 }
 
 const drain = (node) => `presence/servers/${encodeURIComponent(node)}/drain`;
 
-const act = openListing({
-  title: "presence.title", needs: "presence.read", model, read, contents: () => model.state ? [homes(), servers(), groups(), dual()] : [],
+openListing({
+  title: "presence.title", needs: "presence.read", read, contents: () => [homes(), servers(), groups(), dual()], pollMillis: AGAIN,
   clicks: {
     "send-home": () => confirmed("presence.send-home", "presence.send-home-why", {}, "POST", "presence/homecoming"),
     drain: (node) => confirmed("presence.drain", "presence.drain-why", { node }, "PUT", drain(node)),
     "add-group": addGroup,
     undrain: (node) => change("DELETE", drain(node)),
-    "ha-on": (group) => act(() => setHighAvailability("PUT", group)),
+    "ha-on": (group) => attempt(() => setHighAvailability("PUT", group)),
     "ha-off": (group) => form(t("presence.ha"), [h("p", {}, t("presence.ha-turn-off-why", { group }))], t("presence.turn-off"),
       () => setHighAvailability("DELETE", group)),
     dual: (on) => change(on === "true" ? "PUT" : "DELETE", "presence/dual-registration"),
   },
 });
 
-// Drawing anew takes the focus from a button, so it is done only for news.
-async function follow() {
-  if (model.state && isSignedIn()) {
-    const before = JSON.stringify(model);
-    model.silent = await read().then(() => null, refused);
-    if (JSON.stringify(model) !== before) {
-      act.draw();
-    }
-  }
-  setTimeout(follow, AGAIN);
-}
 
-follow();

@@ -11,10 +11,11 @@ const MODULE_PIXELS = 4;
 /**
  * Draws a QR code, black on white in any colour scheme.
  * @param {string[]} rows
+ * @param {string} label
  */
-function qrCode(rows) {
+export function qrCode(rows, label) {
   const size = (rows.length + 2 * QUIET_MODULES) * MODULE_PIXELS;
-  const canvas = /** @type {HTMLCanvasElement} */ (h("canvas", { width: size, height: size, role: "img", "aria-label": t("totp.qr") }));
+  const canvas = /** @type {HTMLCanvasElement} */ (h("canvas", { width: size, height: size, role: "img", "aria-label": label }));
   const context = canvas.getContext("2d");
   if (context) {
     context.fillStyle = "#fff";
@@ -28,7 +29,7 @@ function qrCode(rows) {
 
 /** @param {TotpSecret} token */
 export function secretView(token) {
-  return h("div", { class: "totp-secret" }, qrCode(token.qr),
+  return h("div", { class: "totp-secret" }, qrCode(token.qr, t("totp.qr")),
     h("div", {}, h("p", {}, t("totp.scan")), h("code", { id: "totp-secret" }, token.secret.replace(/.{4}(?=.)/g, "$& "))));
 }
 

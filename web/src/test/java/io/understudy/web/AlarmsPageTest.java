@@ -52,6 +52,9 @@ class AlarmsPageTest {
             assertEquals(0, user.count("[data-alarm]"));
             console.server().node.faults = List.of();
             user.sees(".banner.good", "アラームはありません");
+            browser.tab("cleared");
+            user.sees("[data-list=cleared]", "duty に通知を配信できません");
+            browser.look("alarms-cleared");
         }
     }
 }

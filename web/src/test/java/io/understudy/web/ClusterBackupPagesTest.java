@@ -91,7 +91,7 @@ class ClusterBackupPagesTest {
 
         browser.click("[data-backup=delete]");
         user.confirm();
-        user.sees(".archives", "No archives found.");
+        user.sees("[data-list=archives]", "No archives found.");
     }
 
     @Test
@@ -275,7 +275,7 @@ class ClusterBackupPagesTest {
         backups.archives.add(
                 new BackupArchive(MARKUP, "beta", "/b/" + MARKUP, 1, "2026-03-01T02:30:00Z", true));
         user.visit("cluster-backup.html");
-        user.sees(".archives", MARKUP);
+        user.sees("[data-list=archives]", MARKUP);
         browser.click("[data-backup=delete]");
         user.sees("#ask", MARKUP);
     }
@@ -283,16 +283,17 @@ class ClusterBackupPagesTest {
     @Test
     void theOverviewWarnsUnlessThereIsARecentBackup() throws Exception {
         user.visit("index.html");
-        user.sees("#backup-warning", "This cluster has no backup.");
+        user.sees("#dashboard-backups .warn", "No backup");
         backups.create(PASSPHRASE, false, "ann");
         backups.state = BackupState.OLD;
         user.visit("index.html");
-        user.sees("#backup-warning", "out of date");
+        user.sees("#dashboard-backups .warn", "Overdue");
 
         // The overview asks again when it is shown, as after a change of tabs.
         backups.state = BackupState.OK;
         browser.value("document.dispatchEvent(new Event('visibilitychange'))");
-        browser.until("!document.getElementById('backup-warning')");
+        user.visit("index.html");
+        user.sees("#dashboard-backups", "Up to date");
     }
 
     @Test
@@ -301,6 +302,8 @@ class ClusterBackupPagesTest {
         user.signInAsViewer();
         user.visit("cluster-backup.html");
         user.sees("#backup-status", "Last successful backup");
-        assertEquals(0, user.count("[data-backup], .archives, #backup-schedule, .note.alarm"));
+        assertEquals(
+                0,
+                user.count("[data-backup], [data-list=archives], #backup-schedule, .note.alarm"));
     }
 }

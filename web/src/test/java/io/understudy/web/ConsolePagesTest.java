@@ -83,7 +83,7 @@ class ConsolePagesTest {
     }
 
     private static void rows(int number) {
-        browser.until("document.querySelectorAll('.log tbody tr').length === " + number);
+        browser.until("document.querySelectorAll('tbody tr').length === " + number);
     }
 
     @Test
@@ -99,7 +99,7 @@ class ConsolePagesTest {
         browser.look("menu");
         browser.size(400, 900);
         browser.click("#events");
-        browser.until("location.pathname === '/events.html' && document.getElementById('search')");
+        browser.until("location.pathname === '/events.html' && document.getElementById('text')");
         assertEquals(
                 "page", browser.value("document.getElementById('events').ariaCurrent").asText());
     }
@@ -240,7 +240,7 @@ class ConsolePagesTest {
     @Test
     void pageShowsLoadingThenAnErrorAndRetriesOnRequest() throws Exception {
         user.visit("audit.html");
-        browser.until("document.getElementById('records')");
+        browser.until("document.querySelector('[data-list=records]')");
         // With the timers stopped, only the button can repeat the request.
         browser.value(
                 """
@@ -372,13 +372,9 @@ class ConsolePagesTest {
         rows(50);
         browser.look("events");
         assertTrue(
-                browser.value("document.querySelector('.log time').innerText")
+                browser.value("document.querySelector('td time').innerText")
                         .asText()
                         .endsWith("ago"));
-        browser.click("[data-what=older]");
-        rows(10);
-        browser.click("[data-what=back]");
-        rows(50);
 
         server.node.happens("IN_SYNC");
         browser.until("!document.querySelector('[data-what=newest].unseen')");
@@ -388,27 +384,30 @@ class ConsolePagesTest {
         browser.look("events-newer");
         rows(50);
         browser.click("[data-what=newest]");
-        browser.until("document.querySelector('.log tbody tr').dataset.key === '61'");
+        browser.until("document.querySelector('tbody tr').dataset.key === '61'");
 
-        browser.choose("#severity", "ALARM");
+        browser.click("[data-what=more]");
+        rows(61);
+        browser.choose("#find-severity", "ALARM");
         rows(3);
         enter("text", "nowhere");
-        browser.until("document.querySelector('[data-what=clear]')");
+        rows(0);
         browser.look("events-none");
-        assertEquals("?text=nowhere&severity=ALARM", browser.value("location.search").asText());
+        assertEquals("?severity=ALARM&text=nowhere", browser.value("location.search").asText());
         browser.click("[data-what=clear]");
         rows(50);
-        enter("since", "25:00");
+        enter("find-since", "25:00");
         browser.press(Browser.Key.ENTER);
-        browser.until("document.querySelector('#since[aria-invalid]')");
+        browser.until("document.querySelector('#find-since[aria-invalid]')");
         browser.look("events-time");
-        enter("since", "２０９９-01-01");
+        enter("find-since", "２０９９-01-01");
         browser.press(Browser.Key.ENTER);
-        browser.until("document.querySelector('[data-what=clear]')");
+        rows(0);
 
         visit("events.html?instance=gone&severity=ALARM");
         browser.until("document.querySelector('[data-what=clear]')");
-        assertEquals("gone", browser.value("document.getElementById('instance').value").asText());
+        assertEquals(
+                "gone", browser.value("document.getElementById('find-instance').value").asText());
     }
 
     private static String written() {
@@ -536,6 +535,13 @@ class ConsolePagesTest {
               document.documentElement.scrollWidth > innerWidth ? ["the page itself"] : []).join("\\n")
             """;
 
+    /** The main button, if it needs scrolling. That of a form follows its fields. */
+    private static final String HIDDEN_ACTION =
+            """
+            [...document.querySelectorAll(":is(.toolbar, .banner) .main")].filter((one) => one.checkVisibility()).slice(0, 1)
+              .filter((one) => one.getBoundingClientRect().bottom + scrollY > innerHeight).map((one) => one.outerHTML).join()
+            """;
+
     @Test
     void everyPageFitsInEveryLanguage() throws Exception {
         try (RadiusFixture radius = SampleCampus.start(run);
@@ -574,7 +580,8 @@ class ConsolePagesTest {
                 browser.language(language);
                 for (int width : new int[] {1440, 400}) {
                     browser.size(width, 900);
-                    String found = browser.value(CUT).asText();
+                    String found =
+                            browser.value(CUT).asText() + browser.value(HIDDEN_ACTION).asText();
                     if (!found.isEmpty()) {
                         cut.add(page + " in " + language + " at " + width + " px: " + found);
                     }

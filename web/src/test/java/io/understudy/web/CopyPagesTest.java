@@ -212,7 +212,7 @@ class CopyPagesTest {
         String down = Pair.instance("nms", null, "ALARM", "nobody-serves");
         server.node.groups = Pair.group(down.replaceFirst("\\{", "{\"copies\": true, "));
         visit("copies.html");
-        assertTrue(text(".banner.alarm").contains("Critical"));
+        assertTrue(text(".banner.alarm").contains("Alarm"));
         browser.look("copies-down");
     }
 

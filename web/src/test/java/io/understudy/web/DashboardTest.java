@@ -11,8 +11,11 @@ import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ClientView;
+import io.understudy.core.view.AvailabilityView;
 import io.understudy.core.view.ClusterView;
+import io.understudy.core.view.MoveView;
 import io.understudy.json.Json;
+import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.text.LegacyMessages;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.Pair;
@@ -22,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +68,38 @@ class DashboardTest {
         node.availability.sampleLag(view);
         node.availability.verified(
                 Optional.of(NMS), "tickets 7", Optional.of(LegacyMessages.parse(problem)));
+    }
+
+    @Test
+    void aServiceOnBothNodesIsUpWhileEitherAnswersAndItsVirtualAddressCountsSeparately()
+            throws Exception {
+        try (RestServer server = server()) {
+            AvailabilityHistory history = server.node.availability;
+            for (int second = 0; second <= 100; second++) {
+                server.node.historyTime = Instant.parse("2026-01-15T12:00:00Z").plusSeconds(second);
+                // The service fails on the active node for 10 s, and later no node is active for 20
+                // s.
+                boolean failed = second >= 50 && second < 60;
+                Optional<NodeName> active = second < 80 ? Optional.of(ALPHA) : Optional.empty();
+                active.ifPresentOrElse(
+                        node -> history.served(NMS, node),
+                        () -> history.unserved(NMS, "FAILED", Duration.ZERO));
+                history.serviceOnBoth(
+                        NMS,
+                        "radius",
+                        active,
+                        failed ? ClientView.DOWN : ClientView.UP,
+                        List.of(failed ? NodeName.of("beta") : ALPHA));
+            }
+            AvailabilityView report = history.report(Optional.empty(), ZoneOffset.UTC, 10);
+            assertEquals(
+                    List.of("radius 100.0", "radius@vip 70.0"),
+                    report.services().stream()
+                            .map(one -> one.service() + " " + one.uptime().percent())
+                            .toList());
+            assertEquals(70.0, report.total().percent());
+            assertEquals(List.of("radius@vip"), report.outages().get(0).services());
+        }
     }
 
     private RestServer server() throws Exception {
@@ -132,22 +168,20 @@ class DashboardTest {
             user.sees("#dashboard-health", "tickets");
             user.sees("#dashboard-availability", "90 %");
             user.sees("#dashboard-availability", "The rest is unknown");
-            user.sees("#dashboard-availability", "Ongoing");
+
             user.sees("#dashboard-replication", "In sync");
             user.sees("#dashboard-expiry", "Days left: 12");
             user.sees("#dashboard-backups", "Cluster backup");
             user.sees("#dashboard-events", "nms");
-            browser.until("window.Chart && Object.keys(Chart.instances).length === 6");
-            assertEquals(
-                    0, user.count("#dashboard-logins:not([hidden]), .dash-panel [data-key=error]"));
+            assertEquals(0, user.count(".dash-panel [data-key=error]"));
             browser.look("dashboard");
-            assertEquals(2, user.count("#dashboard-availability details tbody tr"), "minutes");
+            assertEquals(
+                    900,
+                    browser.value("document.documentElement.scrollHeight").asInt(),
+                    "fits the window");
             browser.size(400, 900);
-            browser.until("!document.querySelector('[data-hours]').checkVisibility()");
-            browser.click("#dashboard-hosts .dash-toggle");
-            browser.click("[data-hours='168']");
-            user.sees("#dashboard-hosts [aria-pressed=true]", "Last week");
-            assertEquals(1, user.count("#dashboard-hosts tbody tr"), "half hours");
+            browser.click("#dashboard-health .dash-toggle");
+            user.sees("#dashboard-health", "tickets");
             browser.size(1440, 900);
 
             assertEquals(0, user.count("#dashboard-health .alarm, #dashboard-expiry .warn"));
@@ -166,15 +200,17 @@ class DashboardTest {
                                     .inInstance("nms")
                                     .onNode("alpha")
                                     .about("tickets"));
-            user.sees(".dash-panel:first-child", "has run out of connections");
+            user.sees("#dashboard-alarms", "has run out of connections");
             user.sees("#dashboard-health .alarm", "Primary");
             console.server().node.members = Pair.members("SILENT");
             browser.language("zh-CN");
             user.sees("#dashboard-health", "节点不可达");
             browser.language("en");
 
+            seesChartsWithOneAxisAndAMove(user);
             user.visit("availability.html?month=2026-01");
             user.sees("#report-outages", "No quorum");
+            user.sees("#report-outages", "Ongoing");
             user.sees("#report-services", "nms / radius");
             user.sees("#report-service-outages", "radius");
             user.sees("#report-verifications", ConsoleUser.MARKUP);
@@ -184,5 +220,37 @@ class DashboardTest {
             user.sees("#report-summary .dash-figures", "Unknown");
             user.sees("#report-outages", "no records");
         }
+    }
+
+    private static void seesChartsWithOneAxisAndAMove(ConsoleUser user) throws Exception {
+        String time = "2026-01-15T20:00:30+08:00";
+        user.server()
+                .node
+                .moves
+                .add(
+                        new MoveView(
+                                "nms",
+                                time,
+                                "FAILOVER",
+                                "beta",
+                                "alpha",
+                                7,
+                                "PEER_DOWN",
+                                true,
+                                900,
+                                List.of()));
+        user.server().node.groups =
+                Pair.group(
+                        Pair.instance("nms", "alpha", "GOOD", "normal")
+                                .replace(
+                                        "\"epoch\": 7",
+                                        "\"lastMove\": {\"time\": \"" + time + "\"}"));
+        String axes =
+                "window.Chart && Object.values(Chart.instances).filter((one) => one.data.labels.length === %s && one.options.plugins.marks.indexes[0] === %s).length === 5";
+        user.visit("charts.html");
+        user.browser().until(axes.formatted(60, 58));
+        user.browser().look("charts");
+        user.browser().click("[data-what=period][data-id='168']");
+        user.browser().until(axes.formatted(336, 335));
     }
 }

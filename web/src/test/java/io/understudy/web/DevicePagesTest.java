@@ -82,6 +82,7 @@ class DevicePagesTest {
             browser.press(Browser.Key.ESCAPE);
             devices.useOtherScheme();
             browser.click("a[href='device.html?id=1']");
+            browser.tab("text");
             browser.until("document.querySelector('#shown .del')?.textContent === '-vlan 10'");
             browser.until("document.body.innerText.includes('+ description <b>lab</b>')");
             browser.look("device-history");
@@ -103,15 +104,14 @@ class DevicePagesTest {
 
     /** Saves a form that shows outdated values, then opens it again and saves the current ones. */
     private static void assertConflictThenSuccess(Browser browser, String form) throws Exception {
-        browser.click("[data-what=" + form + "]");
+        browser.click("tbody [data-what=" + form + "]");
         browser.click("#ask button.main");
         browser.until("document.getElementById('ask-problem').textContent.includes('changed')");
         browser.look("device-conflict-" + form);
         browser.press(Browser.Key.ESCAPE);
-        browser.click("[data-what=" + form + "]");
-        browser.value("void (window.drawn = document.getElementById('search'))");
+        browser.click("tbody [data-what=" + form + "]");
         browser.click("#ask button.main");
-        browser.until("!window.drawn.isConnected && !document.getElementById('ask').open");
+        browser.until("!document.getElementById('ask').open");
     }
 
     @Test

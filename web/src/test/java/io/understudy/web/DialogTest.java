@@ -178,7 +178,7 @@ class DialogTest {
         browser.until("document.querySelector('[data-do=RESTORE]')");
         browser.value(
                 """
-                for (const button of ["SWITCHOVER", "RESTORE", "hold"]) {
+                for (const button of ["RESTORE", "hold"]) {
                   document.querySelector(`[data-do=${button}]`).click();
                 }
                 """);

@@ -206,6 +206,7 @@ class InstancePageTest {
         server.node.groups =
                 Pair.group(files + Pair.instance("nms", "alpha", "GOOD", "normal").substring(1));
         visit(NMS);
+        browser.tab("services");
         says("section#services", "/var/www/<b>");
         says("#services", "42 s (limit 30 s)");
         says("#services .problem", "mount or create it");
@@ -225,6 +226,7 @@ class InstancePageTest {
                         48_000_000,
                         "/var/lib/understudy/databases/nms/nms/data.aside-" + stamp));
         visit(NMS);
+        browser.tab("services");
         says("[data-key=set-aside]", "nms on beta");
         browser.value("document.querySelector('[data-key=set-aside]').scrollIntoView()");
         browser.look("instance-set-aside");
@@ -262,13 +264,14 @@ class InstancePageTest {
         says(".banner h2", "nms is active on alpha");
         says(".pair .node.active", "alpha");
         says(".pair .wire.to", "in sync");
-        says("[data-key=SWITCHOVER]", "Expected downtime: about 1.2 s. No data loss.");
+        says("[data-key=SWITCHOVER]", "Expected downtime: about 1.1 s. No data loss.");
+        says(".pair [data-key=beta]", "takeover in about 1.1 s");
         says("[data-key=actions] details", "Unavailable actions: 2");
         says("#past", "Switchover: alpha to beta");
         says("#last", "All events of nms");
         browser.look("instance");
         browser.click("[data-do=SWITCHOVER]");
-        says("#ask .cost", "about 1.2 s");
+        says("#ask .cost", "about 1.1 s");
         browser.look("instance-cost");
         browser.press(Browser.Key.ESCAPE);
         browser.until("!document.getElementById('ask').open");
@@ -316,6 +319,27 @@ class InstancePageTest {
     }
 
     @Test
+    void aNodeThatLacksAServiceIsNotGreenOnAnyPage() throws Exception {
+        server.node.groups =
+                Pair.group(
+                        Pair.instance("nms", "alpha", "ALARM", "service-stopped")
+                                .replace(
+                                        "true, \"condition\": \"STOPPED\"",
+                                        "false, \"condition\": \"FAILED\"")
+                                .replace("\"RUNNING\"", "\"STOPPED\", \"byHand\": true"));
+        visit("index.html");
+        says(".pair [data-key=beta] .mark.warn", "can take over, without desk");
+        says(".pair [data-key=alpha] .mark.alarm", "active, without desk");
+        says("#dashboard-health .alarm", "Stopped");
+        browser.click(".pair [data-key=beta] a");
+        says("[data-list=instances] .mark.warn", "can take over, without desk");
+        browser.look("node");
+        browser.tab("services");
+        browser.click("[data-log=desk]");
+        says(".tail h3", "Log of desk on beta");
+    }
+
+    @Test
     void aMoveThatFailsIsNotSaidToBeDone() throws Exception {
         visit(NMS);
         browser.click("[data-do=SWITCHOVER]");
@@ -335,7 +359,7 @@ class InstancePageTest {
     @Test
     void aServiceIsStoppedAndStartedByHandAndItsLogFollowed() throws Exception {
         visit(NMS);
-        browser.click("#services summary");
+        browser.tab("services");
         browser.click("[data-log=desk]");
         says("#log", "200 lines from -1");
         says("#log", "from 42");
@@ -397,9 +421,12 @@ class InstancePageTest {
         browser.until("document.querySelector('#past table')");
         browser.value(
                 "document.querySelectorAll('details').forEach((one) => { one.open = true; })");
-        for (int width : new int[] {400, 1440}) {
-            browser.size(width, 900);
-            assertEquals("", browser.value(CUT).asText(), language + " at " + width);
+        for (String tab : List.of("services", "past", "last", "why", "overview")) {
+            browser.tab(tab);
+            for (int width : new int[] {400, 1440}) {
+                browser.size(width, 900);
+                assertEquals("", browser.value(CUT).asText(), language + " at " + width);
+            }
         }
         browser.look("instance-" + language);
         browser.language("en");

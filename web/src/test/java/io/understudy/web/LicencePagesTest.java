@@ -58,6 +58,7 @@ class LicencePagesTest {
             browser.click("[data-what=add]");
             browser.type("Lab");
             browser.press(Browser.Key.ENTER);
+            browser.tab("tokens");
             browser.click("[data-what=token]");
             browser.press(Browser.Key.ENTER);
             browser.until("document.getElementById('token-text')");
@@ -112,6 +113,7 @@ class LicencePagesTest {
             chooseFile(browser, "signed-file", centre.invite("campus"));
             shows(browser, centre.server().get().fingerprint());
             browser.click("#ask button.main");
+            browser.tab("centre");
             browser.click("[data-what=synchronise]");
             shows(browser, "Synchronised at");
 

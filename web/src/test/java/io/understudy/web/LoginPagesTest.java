@@ -29,17 +29,20 @@ class LoginPagesTest {
                 OpenConsole console = OpenConsole.in(data)) {
             Browser browser = console.browser();
             ConsoleUser user = new ConsoleUser(console.server(), browser);
-            user.sees("#dashboard-logins", "0 accepted, 2 rejected");
-            assertEquals(2, user.count("#dashboard-logins > div > table tbody tr"), "reasons");
-            assertEquals(60, user.count("#dashboard-logins details tbody tr"), "minutes");
+            user.visit("charts.html");
+            user.sees(".dash-charts", "0 accepted, 2 rejected");
+            assertEquals(2, user.count("[data-list=rejections] tbody tr"), "reasons");
+            browser.click("[data-what=period][data-id='24']");
+            user.sees(".dash-charts", "1 accepted, 2 rejected");
             browser.click("#logins");
-            browser.until("document.body?.innerText.includes('Active sessions: 3')");
+            user.sees("[data-list=logins]", "accepted");
             assertEquals(
                     1,
                     browser.value("document.querySelectorAll('header.top').length").asInt(),
                     "lines at the top");
             browser.look("logins");
-            browser.click("[data-end]");
+            browser.tab("sessions");
+            browser.click("[data-what=disconnect]");
             browser.click("#ask button.main");
             browser.until("document.body.innerText.includes('li.wei was disconnected.')");
             assertEquals(
@@ -47,7 +50,7 @@ class LoginPagesTest {
                     radius.query(
                             "SELECT username FROM understudy_session_order"
                                     + " JOIN radacct ON radacctid = session"));
-            browser.click("[data-find='chen.yu']");
+            user.visit("aaa/logins.html?find=chen.yu");
             browser.until("document.querySelector('.banner')");
             assertTrue(
                     text(browser, ".banner h2")
@@ -57,7 +60,7 @@ class LoginPagesTest {
             browser.language("zh-TW");
             browser.until("document.querySelector('.banner h2').innerText.includes('帳號已於')");
             browser.language("en");
-            browser.click("[data-mend]");
+            browser.click(".banner .main");
             browser.until("document.activeElement?.id === 'ask-ends'");
             browser.look("refused-mend");
             browser.value("document.getElementById('ask-ends').select()");
@@ -92,6 +95,7 @@ class LoginPagesTest {
                     """);
             Browser browser = console.browser();
             browser.click("#users");
+            browser.tab("import");
             browser.until("document.getElementById('sheet-file')");
             browser.value(
                     """
@@ -127,6 +131,7 @@ class LoginPagesTest {
                 OpenConsole console = OpenConsole.in(data)) {
             Browser browser = console.browser();
             browser.click("#users");
+            browser.tab("import");
             browser.until("document.getElementById('sheet-file')");
             browser.value(
                     """

@@ -345,7 +345,7 @@ class MembersPagesTest {
     void aDestinationOfNoticesIsAddedAndTriedFromEachNode() throws Exception {
         visit("/notices.html");
         says("No destinations configured");
-        browser.click("[data-what=add][data-name=snmp]");
+        browser.click("[data-what=add][data-id=snmp]");
         enter("notice-name", "noc");
         enter("notice-address", "10.0.0.9");
         browser.choose("#notice-version", "v2c");
@@ -373,7 +373,7 @@ class MembersPagesTest {
         browser.click("#ask button[type=submit]");
         says("No destinations configured");
 
-        browser.click("[data-what=add][data-name=webhook]");
+        browser.click("[data-what=add][data-id=webhook]");
         enter("notice-name", "pager");
         browser.choose("#notice-format", "pagerduty");
         enter("notice-token", "key");

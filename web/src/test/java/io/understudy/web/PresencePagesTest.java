@@ -83,7 +83,8 @@ class PresencePagesTest {
             browser.press(Browser.Key.ENTER);
             shows(browser, "night.shift@chat.example.org");
             browser.click("[data-what=change]");
-            browser.value("document.getElementById('ask-groups').value = 'Night，运维'");
+            browser.choose("#ask-groups", " ");
+            browser.value("document.getElementById('ask-new-group').value = 'Night，运维'");
             browser.click("#ask button.main");
             shows(browser, "Night, 运维");
             browser.look("presence-users");

@@ -183,6 +183,7 @@ class ProtectPagesTest {
     @Test
     void protectionStopsOnlyWhileTheInstanceIsWhereThePreviewSaid() throws Exception {
         user.visit("instance.html?name=nms");
+        browser.tab("why");
         browser.click("[data-teardown=remove]");
         user.sees("#ask[open]", "handed back to the operating system on alpha");
         browser.look("stop-protecting");
@@ -203,6 +204,7 @@ class ProtectPagesTest {
         user.visit("protect.html");
         user.sees("main", "Your role cannot add applications");
         user.visit("instance.html?name=nms");
+        browser.tab("why");
         user.sees("main", "nms is active on alpha");
         assertEquals(0, user.count("[data-teardown]"));
     }

@@ -90,8 +90,7 @@ class QuotaPagesTest {
     }
 
     private static void raiseQuotaAndAddPool(Browser browser) throws IOException {
-        browser.value("location.href = 'quotas.html?name=v2-0001'");
-        reads(browser, "the user is rejected");
+        browser.value("location.href = 'quotas.html#pools'");
         click(browser, "[data-what=add-range]");
         enter(browser, "ask-name", "guests");
         enter(browser, "ask-range", "10.8.0.0/28");
@@ -102,20 +101,15 @@ class QuotaPagesTest {
         browser.until("document.querySelector('#ask[open]')?.innerText.includes('10.8.0.5')");
         browser.look("pool-leases");
         browser.press(Browser.Key.ESCAPE);
-        click(browser, "[data-what=user]");
+        browser.value("location.href = 'quotas.html?name=v2-0001'");
+        reads(browser, "v2-0001 cannot log in now: quota used up");
+        browser.look("user-usage");
+        click(browser, "[data-what=limits]");
         enter(browser, "ask-Max-All-Octets", "2 GB");
         browser.choose("#ask-pool", "guests");
         click(browser, "#ask[open] button.main");
         browser.until("!document.getElementById('ask').open");
-        await().atMost(Duration.ofSeconds(60))
-                .until(
-                        () -> {
-                            browser.click("#search button");
-                            Browser.pause();
-                            return browser.value(
-                                            "document.body?.innerText.includes('1.2 GB of 2 GB')")
-                                    .asBoolean();
-                        });
+        reads(browser, "1.2 GB of 2 GB");
         click(browser, "[data-what=top-up]");
         browser.choose("#ask-quota", "Max-All-Octets");
         enter(browser, "ask-amount", "1 GB");

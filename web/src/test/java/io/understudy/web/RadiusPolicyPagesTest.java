@@ -27,7 +27,7 @@ class RadiusPolicyPagesTest {
                 OpenConsole console = OpenConsole.in(data)) {
             Browser browser = console.browser();
             browser.click("#users");
-            browser.click("[data-what=user-attributes][data-name='chen.yu']");
+            browser.click("[data-what=user-attributes][data-id='chen.yu']");
             browser.click("#ask-add-replies");
             browser.type("termination-a");
             browser.until("document.querySelector('#ask option[value=Termination-Action]')");
@@ -53,7 +53,8 @@ class RadiusPolicyPagesTest {
 
             browser.until("!document.querySelector('table').innerText.includes('VLAN 40')");
             browser.look("radius-users-with-attributes");
-            browser.click("[data-what=group-attributes][data-name=staff]");
+            browser.click("#quotas");
+            browser.click("[data-what=group-attributes][data-id=staff]");
             browser.until("document.getElementById('ask').open");
             radius.query("UPDATE radgroupcheck SET value = '4' WHERE value = '3'");
             browser.click(SAVE);
@@ -67,15 +68,16 @@ class RadiusPolicyPagesTest {
                 OpenConsole console = OpenConsole.in(data)) {
             Browser browser = console.browser();
             browser.click("#devices");
-            browser.click("[data-device-group=add]");
+            browser.tab("groups");
+            browser.click("[data-what=device-group]");
+            browser.until("document.getElementById('ask').open");
             browser.type("halls");
             focus(browser, "#ask-devices");
             browser.type("127.0.3.0/24\nNAS-Identifier == hall, NAS-Port < 8");
-            focus(browser, "#ask-groups");
-            browser.type("staff");
+            browser.choose("#ask-groups", "staff");
             browser.look("radius-device-group-form");
             browser.click(SAVE);
-            browser.until("document.querySelector('#device-groups td')");
+            browser.until("document.querySelector('[data-list=device-groups] td')");
             browser.look("radius-device-groups");
 
             radius.query("ALTER TABLE radpostauth ADD COLUMN IF NOT EXISTS explanation text");
@@ -91,7 +93,7 @@ class RadiusPolicyPagesTest {
                     """);
             radius.startDaemon();
             browser.click("#logins");
-            browser.click("[data-explain='1']");
+            browser.click("[data-what=explain][data-id='1']");
             browser.until("document.querySelector('.explanation')");
             String recorded = browser.value("document.getElementById('ask').innerText").asText();
             assertTrue(recorded.contains("Recorded at the time"), recorded);

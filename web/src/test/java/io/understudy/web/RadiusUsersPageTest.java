@@ -22,10 +22,10 @@ class RadiusUsersPageTest {
                 RadiusFixture radius = SampleCampus.start(data.resolve("run"))) {
             Browser browser = console.browser();
             browser.value("location.href = 'aaa/users.html'");
-            browser.until("document.querySelector('[data-what=unverified]')");
+            browser.until("document.querySelector('#unverified')");
             browser.look("radius-users-to-check");
-            browser.click("[data-what=unverified]");
-            browser.until("document.body.textContent.includes('Show all users')");
+            browser.click("#unverified a");
+            browser.until("document.body.innerText.includes('Clear filters')");
             String listed = browser.value("document.querySelector('table').innerText").asText();
             assertTrue(listed.contains("202600010002") && !listed.contains("li.wei"), listed);
             assertEquals("3", radius.query("SELECT count(DISTINCT username) FROM radcheck"));
@@ -46,11 +46,14 @@ class RadiusUsersPageTest {
                 OpenConsole console = OpenConsole.in(data)) {
             Browser browser = console.browser();
             browser.click("#users");
-            browser.click("[data-what=change][data-name='li.wei']");
+            browser.click("[data-what=change][data-id='li.wei']");
+            browser.until("document.getElementById('ask').open");
             radius.query("UPDATE understudy_user SET note = 'moved'");
             saveAndExpectConflict(browser, "radius-user-conflict");
 
-            browser.click("[data-what=group][data-name=staff]");
+            browser.click("#quotas");
+            browser.click("[data-what=group][data-id=staff]");
+            browser.until("document.getElementById('ask').open");
             radius.query("DELETE FROM radgroupcheck");
             saveAndExpectConflict(browser, "radius-group-conflict");
 

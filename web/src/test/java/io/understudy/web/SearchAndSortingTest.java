@@ -51,7 +51,7 @@ class SearchAndSortingTest {
                 acctstarttime, acctinputoctets)
             SELECT n, n, 'host/pc' || nullif(mod(n, 3), 0), '127.0.3.2',
                 '192.0.2.7'::inet + nullif(mod(n, 5), 0), now(), nullif(mod(n, 4), 0) * 400
-            FROM generate_series(1, 22) n;
+            FROM generate_series(1, 52) n;
             """;
     private static final String LICENCE_ROWS =
             """
@@ -204,23 +204,26 @@ class SearchAndSortingTest {
     void enterOnAHeadingSortsTheWholeListAndKeepsTheFocus(
             String page, String column, String direction, String first) {
         user.visit(page + ".html");
+        if (page.equals("aaa/logins")) {
+            browser.tab("sessions");
+        }
         String heading = "document.querySelector('[data-sort=\"" + column + "\"]')";
         browser.until(heading);
         browser.value(heading + ".focus()");
         browser.press(Key.ENTER);
         browser.until("document.activeElement.closest('th')?.ariaSort === '" + direction + "'");
-        user.sees("tbody tr", first);
+        user.sees("[data-sortable] tbody tr", first);
     }
 
     @Test
     void furtherPagesContinueTheChosenOrder() throws Exception {
-        user.visit("aaa/logins.html");
+        user.visit("aaa/logins.html#sessions");
         browser.click("[data-what=more]");
-        user.sees("tbody tr:nth-child(25)", "chen.yu");
+        user.sees("tbody tr:nth-child(55)", "chen.yu");
         browser.click("[data-sort='aaa.user']");
-        browser.until("document.querySelector('tbody').rows.length === 20");
+        browser.until("document.querySelector('[data-sortable] tbody').rows.length === 50");
         browser.click("[data-what=more]");
-        user.sees("tbody tr:nth-child(25)", "printer-hall");
+        user.sees("tbody tr:nth-child(55)", "printer-hall");
         browser.look("sorted-sessions");
     }
 
@@ -272,13 +275,13 @@ class SearchAndSortingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "LI.WEI, aaa/users, third floor",
+        "LI.WEI, aaa/user, third floor",
         "0011.2233.4455, aaa/logins, chen.yu",
         "aa bb cc dd ee ff, aaa/logins, printer-hall",
-        "20-26-00-01-00-02, aaa/users, 202600010002",
+        "20-26-00-01-00-02, aaa/user, 202600010002",
         "hall-2, aaa/devices, behind the stage",
         "10.80.2.21, devices/device, floor-21",
-        "<b>研发, licences/accounts, order-2",
+        "<b>研发, licences/accounts, 研发部",
         "user15000@chat.example.org, presence/chat-users, user15000@",
         "nms, instance, alpha",
         "desk, instance, desk",
@@ -301,7 +304,7 @@ class SearchAndSortingTest {
         browser.look("search");
         browser.click("[data-key='aaa.users'] a");
         browser.until(
-                "location.search === '?name=li' && document.querySelector('tbody')?.rows.length === 1");
+                "location.search === '?name=li' && document.querySelector('#name')?.innerText === 'li'");
     }
 
     @Test

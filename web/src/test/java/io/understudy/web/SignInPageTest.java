@@ -91,6 +91,7 @@ class SignInPageTest {
         browser.press(Browser.Key.ENTER);
         browser.until("document.querySelectorAll('[data-what=account]').length === 2");
 
+        browser.tab("tokens");
         browser.click("[data-what=token]");
         enter("ask-name", "backup-robot");
         browser.press(Browser.Key.ENTER);
@@ -100,13 +101,13 @@ class SignInPageTest {
         browser.value("document.querySelector('details').open = true");
         browser.look("people-full");
 
-        browser.click("main a[href='audit.html']");
-        browser.until("document.querySelectorAll('#records tbody tr').length > 1");
+        browser.click("#audit");
+        browser.until("document.querySelectorAll('[data-list=records] tbody tr').length > 1");
         browser.look("audit");
-        enter("audit-text", "Backup-Robot");
+        enter("find", "Backup-Robot");
         browser.press(Browser.Key.ENTER);
-        browser.until("document.querySelectorAll('#records tbody tr').length === 1");
-        assertTrue(text("#records").contains("→ backup-robot: viewer"));
+        browser.until("document.querySelectorAll('[data-list=records] tbody tr').length === 1");
+        assertTrue(text("[data-list=records]").contains("→ backup-robot: viewer"));
 
         browser.click("#sign-out");
         browser.until("document.getElementById('user')?.checkVisibility()");

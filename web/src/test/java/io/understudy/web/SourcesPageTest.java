@@ -81,6 +81,7 @@ class SourcesPageTest {
         try (SiteDirectory directory = new SiteDirectory(certificate)) {
             signIn("li.wei", PASSWORD);
             browser.click("#people");
+            browser.tab("sources");
             browser.click("[data-what=directory]");
             enter("source-servers", directory.tls());
             enter("source-authority", certificate.text());
@@ -137,6 +138,7 @@ class SourcesPageTest {
             assertEquals("", browser.value("location.search").asText());
 
             browser.click("#people");
+            browser.tab("sources");
             browser.click("[data-what=provider]");
             browser.until("document.getElementById('source-issuer')");
             browser.look("provider-settings");

@@ -103,16 +103,17 @@ class TotpPagesTest {
         assertTrue(text("#who-problem").contains("already been used"));
         browser.look("totp-sign-in");
         submit("code", recovery);
-        browser.until("document.querySelector('[data-what=reset-totp]')?.checkVisibility()");
+        browser.until(
+                "document.querySelector('[data-what=reset-totp]')?.closest('tr').checkVisibility()");
         browser.look("totp-accounts");
 
-        visit("/aaa/users.html", "[data-what=totp]");
-        browser.click("[data-what=totp][data-name='li.wei']");
+        visit("/aaa/users.html", "tbody");
+        browser.click("[data-what=totp][data-id='li.wei']");
         submit("ask-secret", "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
         text("#totp-recovery li");
         browser.look("totp-issued");
         browser.press(Browser.Key.ESCAPE);
-        browser.click("[data-what=totp][data-name='li.wei']");
+        browser.click("[data-what=totp][data-id='li.wei']");
         browser.until("document.querySelector('#ask').innerText.includes('codes left: 10')");
         browser.click("#ask button.main");
         radius.awaitValue("0", "SELECT count(*) FROM understudy_totp WHERE username = 'li.wei'");

@@ -8,6 +8,7 @@ import io.understudy.core.view.ClusterView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -93,7 +94,9 @@ class ManagementLoadIT {
         assertEquals(USERS, report.get("made").asInt(), report::toString);
         start = print("import", start);
         ManagedServices.awaitLogin(device, "student199999", "password-199999");
-        start = print("first login", start);
+        print("first login", start);
+        timeLists(node);
+        start = System.nanoTime();
         String export = node.slowly("GET", "aaa/users", LIMIT).body();
         assertEquals(USERS, export.lines().filter(line -> line.startsWith("\"student")).count());
         start = print("export", start);
@@ -102,6 +105,41 @@ class ManagementLoadIT {
                         node.slowly("DELETE", "aaa/imports/" + report.get("id"), LIMIT));
         assertEquals(0, undone.get("left").asInt());
         print("undo", start);
+    }
+
+    /** Times the requests of the console's user list: a page, and then the state of its users. */
+    private static void timeLists(NodeApi node) throws IOException {
+        for (String filter :
+                List.of(
+                        "",
+                        "&sort=-name",
+                        "&text=student1234",
+                        "&text=stu",
+                        "&group=year1",
+                        "&state=blocked",
+                        "&state=online")) {
+            long[] millis = new long[5];
+            for (int i = 0; i < millis.length; i++) {
+                long start = System.nanoTime();
+                List<String> names =
+                        ManagedServices.body(
+                                        node.part(
+                                                "GET",
+                                                "aaa/users?limit=50&withoutVouchers=true" + filter,
+                                                null))
+                                .findValuesAsText("name");
+                if (!names.isEmpty()) {
+                    ManagedServices.body(
+                            node.part(
+                                    "GET",
+                                    "aaa/access?name=" + String.join("&name=", names),
+                                    null));
+                }
+                millis[i] = (System.nanoTime() - start) / 1_000_000;
+            }
+            Arrays.sort(millis);
+            System.out.printf("user list%s: median %d ms%n", filter, millis[millis.length / 2]);
+        }
     }
 
     private static long print(String step, long start) {

@@ -130,7 +130,7 @@ class SwitchesIT {
         addGroup(cluster, "new");
         try (WokenReader reader = new WokenReader(profiles)) {
             Browser page = reader.page(cluster, Layout.ALPHA);
-            page.until("document.getElementById('inventory')?.checkVisibility()");
+            page.until("document.querySelector('#inventory:not([hidden])')");
             page.click("#inventory");
 
             page.click("[data-what=add]");

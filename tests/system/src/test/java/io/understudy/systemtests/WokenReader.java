@@ -113,7 +113,7 @@ final class WokenReader implements AutoCloseable {
         Map<String, String> expected = Map.of("en", english, "zh-CN", chinese);
         Browser page = page(cluster, node);
         page.value("void (location.href = '/events.html')");
-        page.until("location.pathname === '/events.html' && document.querySelector('.log')");
+        page.until("location.pathname === '/events.html' && document.querySelector('tbody')");
         for (String language : LANGUAGES) {
             page.language(language);
             page.value(

@@ -5,7 +5,9 @@ import static io.understudy.web.aaa.AaaParameters.orEmpty;
 import static io.understudy.web.aaa.AaaParameters.pageSize;
 import static io.understudy.web.aaa.AaaParameters.required;
 
+import io.understudy.aaa.view.UserAccess;
 import io.understudy.ejb.aaa.Updated;
+import io.understudy.ejb.aaa.quota.UsageService;
 import io.understudy.ejb.aaa.user.NetworkUser;
 import io.understudy.ejb.aaa.user.NetworkUsers;
 import io.understudy.ejb.aaa.user.RadiusUserService;
@@ -14,6 +16,7 @@ import io.understudy.ejb.aaa.user.UserRequest;
 import io.understudy.ejb.management.SortOrder;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.AuditNote;
 import io.understudy.web.audit.RecordedChange;
 import io.understudy.web.part.CsvExport;
@@ -36,6 +39,8 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -48,7 +53,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 @Produces(MediaType.APPLICATION_JSON)
 public class RadiusUserResource {
 
+    private static final int MAX_NAMES = 50;
+
     @Inject private RadiusUserService users;
+    @Inject private UsageService usage;
 
     /** Lists users by name. */
     @GET
@@ -70,15 +78,63 @@ public class RadiusUserResource {
             @Parameter(description = AaaParameters.LIMIT) @QueryParam("limit") String limit,
             @Parameter(description = SortParameter.DESCRIPTION + "name (default)")
                     @QueryParam("sort")
-                    String sort)
+                    String sort,
+            @Parameter(description = "Only the members of this group") @QueryParam("group")
+                    String group,
+            @Parameter(
+                            description =
+                                    "Only users that are blocked, online, have a token, or are a voucher: blocked, online, token, voucher")
+                    @QueryParam("state")
+                    String state,
+            @Parameter(description = "Leave out vouchers") @QueryParam("withoutVouchers")
+                    String withoutVouchers)
             throws RefusedException, ServiceException {
         SortOrder order = SortParameter.parse(sort, "name");
         UserFilter filter =
                 new UserFilter(
                         orEmpty(text),
                         Malformed.flag("guests", guests),
-                        Malformed.flag("unverified", unverified));
+                        Malformed.flag("unverified", unverified),
+                        orEmpty(group),
+                        state(state),
+                        Malformed.flag("withoutVouchers", withoutVouchers));
         return users.list(filter, order, orEmpty(after), pageSize(limit));
+    }
+
+    private static UserFilter.State state(String text) throws RefusedException {
+        return orEmpty(text).isEmpty()
+                ? UserFilter.State.ANY
+                : Stream.of(UserFilter.State.values())
+                        .filter(one -> one.name().equalsIgnoreCase(text))
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        Malformed.value(
+                                                "state",
+                                                text,
+                                                Phrase.of(
+                                                        "write-like",
+                                                        "blocked|online|token|voucher",
+                                                        "online")));
+    }
+
+    /** Gets effective policies. */
+    @GET
+    @Path("access")
+    @Needs(AaaPermissions.READ)
+    @Operation(summary = "Get the effective policy, quota state and session count of users")
+    public List<UserAccess> access(
+            @Parameter(description = "A user; repeat it for up to 50", required = true)
+                    @QueryParam("name")
+                    List<String> names)
+            throws RefusedException, ServiceException {
+        if (names.isEmpty()) {
+            throw Malformed.lacks("name");
+        }
+        if (names.size() > MAX_NAMES) {
+            throw Malformed.because(Phrase.of("too-many-names", MAX_NAMES));
+        }
+        return usage.access(names);
     }
 
     /** Exports all users as CSV. */

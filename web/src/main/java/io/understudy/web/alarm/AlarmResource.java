@@ -5,6 +5,7 @@ import io.understudy.core.alarm.AlarmNote;
 import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.AlarmView.AlarmState;
 import io.understudy.core.view.AlarmsView;
+import io.understudy.core.view.ClearedAlarm;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +57,18 @@ public class AlarmResource {
     @Operation(summary = "List the open alarms, the most urgent first")
     public AlarmsView alarms() throws RefusedException {
         return AlarmsView.of(source.node().status().view());
+    }
+
+    /** Returns the alarms that have ended. */
+    @GET
+    @Path("cleared")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Needs("cluster.read")
+    @Operation(
+            summary =
+                    "List the last 100 alarms that this node saw end since its start, newest first")
+    public List<ClearedAlarm> clearedAlarms() throws RefusedException {
+        return source.node().alarms().cleared();
     }
 
     /** Acknowledges an alarm, and returns the list. */

@@ -3,7 +3,7 @@ package io.understudy.web.dashboard;
 import io.understudy.core.view.HostHistoryView;
 import io.understudy.node.face.RefusedException;
 import io.understudy.web.node.NodeSource;
-import io.understudy.web.problem.Malformed;
+import io.understudy.web.part.HoursParameter;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -12,7 +12,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import java.time.Duration;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
@@ -21,8 +20,6 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
 public class HostHistoryResource {
-
-    private static final int MAX_HOURS = 7 * 24;
 
     @Inject private NodeSource source;
 
@@ -33,11 +30,9 @@ public class HostHistoryResource {
             description =
                     "One hour has the peak of each minute; a longer period that of each half hour.")
     public HostHistoryView usage(
-            @Parameter(description = "The period up to now, 1 to 168; default: 1")
-                    @QueryParam("hours")
-                    String hours)
+            @Parameter(description = HoursParameter.DESCRIPTION) @QueryParam("hours") String hours)
             throws RefusedException {
-        Duration period = Duration.ofHours(Malformed.number("hours", hours, 1, MAX_HOURS, 1));
-        return source.node().availability().hostUsage(period);
+
+        return source.node().availability().hostUsage(HoursParameter.parse(hours));
     }
 }

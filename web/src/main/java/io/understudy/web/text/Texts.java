@@ -47,6 +47,7 @@ public final class Texts {
                     "/io/understudy/web/alarm/texts",
                     "/io/understudy/web/cluster/texts",
                     "/io/understudy/web/pairing/texts",
+                    "/io/understudy/web/procedure/texts",
                     "/io/understudy/web/configuration/texts");
 
     private static final Map<String, Map<String, String>> ALL = loadAll();

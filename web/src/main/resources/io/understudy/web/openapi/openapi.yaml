@@ -12,6 +12,33 @@ security:
 - sessionCookie: []
   sessionHeader: []
 paths:
+  /api/v1/aaa/access:
+    get:
+      tags:
+      - "aaa"
+      operationId: "radiusUserAccess"
+      summary: "Get the effective policy, quota state and session count of users"
+      x-permission: "aaa.read"
+      parameters:
+      - name: "name"
+        in: "query"
+        description: "A user; repeat it for up to 50"
+        required: true
+        schema:
+          type: "array"
+          items:
+            type: "string"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/UserAccess"
+        default:
+          $ref: "#/components/responses/Problem"
   /api/v1/aaa/device-group:
     put:
       tags:
@@ -1286,6 +1313,21 @@ paths:
         description: "The column to sort by, after '-' for descending order; the same on every page: name (default)"
         schema:
           type: "string"
+      - name: "group"
+        in: "query"
+        description: "Only the members of this group"
+        schema:
+          type: "string"
+      - name: "state"
+        in: "query"
+        description: "Only users that are blocked, online, have a token, or are a voucher: blocked, online, token, voucher"
+        schema:
+          type: "string"
+      - name: "withoutVouchers"
+        in: "query"
+        description: "Leave out vouchers"
+        schema:
+          type: "string"
       responses:
         "200":
           description: "Success"
@@ -1632,6 +1674,24 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/AlarmsView"
+        default:
+          $ref: "#/components/responses/Problem"
+  /api/v1/alarms/cleared:
+    get:
+      tags:
+      - "alarms"
+      operationId: "clearedAlarms"
+      summary: "List the last 100 alarms that this node saw end since its start, newest first"
+      x-permission: "cluster.read"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/ClearedAlarm"
         default:
           $ref: "#/components/responses/Problem"
   /api/v1/alarms/{id}/acknowledge:
@@ -2824,8 +2884,14 @@ paths:
       tags:
       - "dashboard"
       operationId: "loginActivityGet"
-      summary: "Get the logins per minute and the reject reasons of the last hour"
+      summary: "Get the logins per minute, or beyond one hour per half hour, and the reject reasons"
       x-permission: "aaa.read"
+      parameters:
+      - name: "hours"
+        in: "query"
+        description: "The period up to now, 1 to 168; default: 1"
+        schema:
+          type: "string"
       responses:
         "200":
           description: "Success"
@@ -2840,8 +2906,14 @@ paths:
       tags:
       - "dashboard"
       operationId: "replicationLagList"
-      summary: "List the highest database replication lag of each of the last 60 minutes"
+      summary: "List the highest database replication lag of each minute, or beyond one hour of each half hour"
       x-permission: "cluster.read"
+      parameters:
+      - name: "hours"
+        in: "query"
+        description: "The period up to now, 1 to 168; default: 1"
+        schema:
+          type: "string"
       responses:
         "200":
           description: "Success"
@@ -9356,6 +9428,17 @@ components:
           type:
           - "string"
           - "null"
+    ClearedAlarm:
+      type: "object"
+      properties:
+        alarm:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/AlarmView"
+        cleared:
+          type:
+          - "string"
+          - "null"
     ClusterAction:
       type: "object"
       properties:
@@ -10329,6 +10412,11 @@ components:
           - "integer"
           - "null"
           format: "int64"
+        measuredMoves:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
       required:
       - "expectedMillis"
       - "longestMillis"
@@ -17244,6 +17332,49 @@ components:
       - "SWITCH_OVER"
       - "SOAK"
       - "RESTORE_PLACEMENT"
+    UserAccess:
+      type: "object"
+      properties:
+        user:
+          type:
+          - "string"
+          - "null"
+        refusal:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/LoginReason"
+        quota:
+          type:
+          - "string"
+          - "null"
+        token:
+          type: "boolean"
+        sessions:
+          type: "integer"
+          format: "int64"
+        maxSessions:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        reply:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        pools:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        conditional:
+          type: "boolean"
+      required:
+      - "token"
+      - "sessions"
+      - "conditional"
     UserHome:
       type: "object"
       properties:
@@ -17554,6 +17685,12 @@ components:
           type:
           - "string"
           - "null"
+        qr:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
     VoucherState:
       type: "string"
       enum:

@@ -270,6 +270,24 @@ public final class Browser implements AutoCloseable {
         } while (!value(click).asBoolean());
     }
 
+    /** Opens a tab of the page. */
+    public void tab(String name) {
+        click("[data-tab=" + name + "]");
+    }
+
+    /** Enters text that an input method has yet to convert; {@link #type} ends that. */
+    public void compose(String text) {
+        ask(
+                "Input.imeSetComposition",
+                Map.of(
+                        "text",
+                        text,
+                        "selectionStart",
+                        text.length(),
+                        "selectionEnd",
+                        text.length()));
+    }
+
     /** Shows the page as a window of this size does. */
     public void size(int width, int height) {
         ask(

@@ -33,6 +33,9 @@ public final class FakeProcedures implements Upgrades, Rehearsals {
                     null);
 
     public final List<String> asked = new CopyOnWriteArrayList<>();
+    public final List<Rehearsal> reports = new CopyOnWriteArrayList<>();
+    public volatile Upgrade upgrade = started();
+    private volatile List<RehearsalSchedule> schedules = List.of();
 
     @Override
     public UpgradePlan plan(boolean failback) {
@@ -42,56 +45,68 @@ public final class FakeProcedures implements Upgrades, Rehearsals {
     @Override
     public Upgrade start(Duration soak, boolean failback, String archive, String by) {
         asked.add("upgrade " + soak + " " + failback + " " + archive);
-        return status();
+        return keep(started());
     }
 
     @Override
     public Upgrade status() {
+        return upgrade;
+    }
+
+    private Upgrade keep(Upgrade next) {
+        upgrade = next;
+        return next;
+    }
+
+    private static Upgrade started() {
         return PLAN.start("u1", "root", "2026-12-31T00:00:00Z", null, Duration.ZERO);
     }
 
     @Override
     public Upgrade pause(String by) {
-        return status().paused(Phrase.of("procedure.requested", by));
+        return keep(status().paused(Phrase.of("procedure.requested", by)));
     }
 
     @Override
     public Upgrade resume() {
-        return status();
+        return keep(status().resumed());
     }
 
     @Override
     public Upgrade rollBack(String by) {
-        return status().rollingBack(Phrase.of("procedure.requested", by), Map.of());
+        return keep(status().rollingBack(Phrase.of("procedure.requested", by), Map.of()));
     }
 
     @Override
     public List<Rehearsal> reports() {
-        return List.of();
+        return List.copyOf(reports);
     }
 
     @Override
     public List<RehearsalSchedule> schedules() {
-        return List.of();
+        return schedules;
     }
 
     @Override
     public Rehearsal start(
             InstanceName instance, RehearsalSettings settings, boolean dryRun, String by) {
         asked.add("rehearse " + instance + " " + settings);
-        return new Rehearsal(
-                "r1",
-                instance.value(),
-                settings,
-                Rehearsal.RehearsalVerdict.RUNNING,
-                by,
-                "2026-12-31T00:00:00Z",
-                "alpha",
-                "beta",
-                Map.of(),
-                null,
-                null,
-                null);
+        reports.add(
+                0,
+                new Rehearsal(
+                        "r1",
+                        instance.value(),
+                        settings,
+                        Rehearsal.RehearsalVerdict.RUNNING,
+                        by,
+                        "2026-12-31T00:00:00Z",
+                        "alpha",
+                        "beta",
+                        Map.of(),
+                        null,
+                        null,
+                        null));
+        return reports.get(0);
     }
 
     @Override
@@ -107,12 +122,15 @@ public final class FakeProcedures implements Upgrades, Rehearsals {
             Duration window,
             RehearsalSettings settings) {
         asked.add("schedule " + instance + " " + when + " " + zone + " " + window);
-        return new RehearsalSchedule(
-                instance.value(),
-                when.toString(),
-                zone.getId(),
-                window.toMillis(),
-                settings,
-                "2026-12-31T00:00:00Z");
+        schedules =
+                List.of(
+                        new RehearsalSchedule(
+                                instance.value(),
+                                when.toString(),
+                                zone.getId(),
+                                window.toMillis(),
+                                settings,
+                                "2026-12-31T00:00:00Z"));
+        return schedules.get(0);
     }
 }

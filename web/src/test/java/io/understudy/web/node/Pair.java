@@ -43,7 +43,7 @@ public final class Pair {
              "reason": "NORMAL", "protection": "SYNCHRONOUS", "inSync": ["alpha", "beta"],
              "promotableNode": "%5$s", "promotable": true, "promotableReasons": [],
              "addresses": ["10.77.0.10/24"], "takeover":
-               {"expectedMillis": 1100, "longestMillis": 5000, "lossless": true},
+               {"expectedMillis": 1100, "longestMillis": 5000, "lossless": true, "measuredMoves": 1},
              "addressStates": [{"address": "10.77.0.10", "node": %2$s, "sinceMillis": 100,
                "reached": "CONFIRMED", "by": "witness", "mac": "02:00:00:00:00:01"}],
              "actions": [

@@ -20,7 +20,9 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.metric.Sample;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
+import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.CastingView;
+import io.understudy.core.view.ClearedAlarm;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.DecisionsView;
 import io.understudy.core.view.EventView;
@@ -40,6 +42,7 @@ import io.understudy.node.alarm.AlarmRegistry;
 import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.configuration.ConfigurationHistory;
 import io.understudy.node.face.Actions;
+import io.understudy.node.face.Alarms;
 import io.understudy.node.face.ApplyView;
 import io.understudy.node.face.ConfigurationDiff;
 import io.understudy.node.face.ConfigurationRevision;
@@ -278,7 +281,9 @@ public final class RememberingNode
                         casting,
                         Protections.of("alpha", casting, List.of(), false),
                         List.of());
-        return faults.isEmpty() ? view : alarms.addTo(view, List.of());
+        return faults.isEmpty() && alarms.history().incidents().isEmpty()
+                ? view
+                : alarms.addTo(view, List.of());
     }
 
     @Override
@@ -703,8 +708,22 @@ public final class RememberingNode
     public Node node() {
         return new Node(
                 this,
-                (alarm, state, until, by, comment) ->
-                        alarms.setState(alarm, state, until, by, comment),
+                new Alarms() {
+                    @Override
+                    public void setState(
+                            AlarmView alarm,
+                            AlarmView.AlarmState state,
+                            Instant until,
+                            String by,
+                            String comment) {
+                        alarms.setState(alarm, state, until, by, comment);
+                    }
+
+                    @Override
+                    public List<ClearedAlarm> cleared() {
+                        return alarms.cleared();
+                    }
+                },
                 this,
                 this::samples,
                 this,

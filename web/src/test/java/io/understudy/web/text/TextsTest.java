@@ -53,6 +53,7 @@ class TextsTest {
                             + "|copies|members|contact|cluster|events|hold|action|confirm|why-not"
                             + "|operation|time|who|people|audit|configuration|overview|act|cost"
                             + "|moves|moving|pair|generations|schedule|timers|builtin|clusterbackup"
+                            + "|list|picker|user|plan|charts|rehearsals|upgrades|alarms|quota|voucher|pool|policy"
                             + "|clusters|protect|teardown|nav|dashboard|availability|totp|selfservice"
                             + "|pairing|certificates|notices|about|sheet|aaa|devices|licences|presence)\\.(?!html\"|csv\")[\\w-]+)\"");
 
