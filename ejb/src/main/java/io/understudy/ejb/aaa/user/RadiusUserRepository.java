@@ -33,6 +33,7 @@ public class RadiusUserRepository {
 
     private final CachedQuery<List<String>> firstWithoutVouchers = new CachedQuery<>();
     private final CachedQuery<Long> total = new CachedQuery<>();
+    private final CachedQuery<UserNames> allNames = new CachedQuery<>();
     private final CachedQuery<Long> vouchers = new CachedQuery<>();
 
     @Inject
@@ -86,9 +87,13 @@ public class RadiusUserRepository {
                                     ? vouchers.get(entityManager, UserSearch::countVouchers)
                                     : 0));
         }
+        List<String> byName =
+                filter.isTextOnly()
+                        ? allNames.get(entityManager, UserNames::read).candidates(filter.text())
+                        : List.of();
         return Jdbc.run(
                 entityManager,
-                connection -> UserSearch.page(connection, filter, order, after, limit));
+                connection -> UserSearch.page(connection, filter, byName, order, after, limit));
     }
 
     /** Fails unless there is room for one more user. */

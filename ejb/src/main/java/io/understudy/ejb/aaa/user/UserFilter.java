@@ -33,6 +33,10 @@ public record UserFilter(
 
     /** Whether it matches every user, apart from {@link #withoutVouchers}. */
     boolean matchesAll() {
-        return text.isEmpty() && !guests && !unverified && group.isEmpty() && state == State.ANY;
+        return text.isEmpty() && isTextOnly();
+    }
+
+    boolean isTextOnly() {
+        return !guests && !unverified && group.isEmpty() && state == State.ANY;
     }
 }

@@ -53,17 +53,15 @@ final class UserSearch {
             """;
 
     /**
-     * Narrows the candidates of a text search before they are merged. Folding case by the
-     * database's locale is slow, so only names that are not ASCII are left to {@link #MATCHING}.
+     * The candidates of a text search: by name, by the spelling of a MAC address, and by note or
+     * sponsor.
      */
     private static final String CONTAINING =
             """
             WITH other AS (SELECT username FROM understudy_user
                     WHERE position(lower(?) IN lower(concat_ws(' ', username, note, host))) > 0)
-            SELECT username FROM (%1$s) n
-                WHERE strpos(lower(username COLLATE "C"), lower(?)) > 0
-                    OR octet_length(username) > length(username) OR username = ANY (?)
-            UNION SELECT username FROM other WHERE username IN (%1$s)
+            SELECT unnest(?::text[] || ?::text[]) AS username
+            UNION SELECT username FROM other WHERE username IN (%s)
             """
                     .formatted(
                             "SELECT username FROM radcheck UNION ALL SELECT username FROM radreply"
@@ -144,9 +142,18 @@ final class UserSearch {
                         + " SET LOCAL enable_hashagg = DEFAULT");
     }
 
-    /** Finds one page and counts all matches, in one pass. */
+    /**
+     * Finds one page and counts all matches, in one pass.
+     *
+     * @param byName from {@link UserNames#candidates}, if the text is the only criterion
+     */
     static RadiusUserRepository.NamePage page(
-            Connection connection, UserFilter filter, SortOrder order, String after, int limit)
+            Connection connection,
+            UserFilter filter,
+            List<String> byName,
+            SortOrder order,
+            String after,
+            int limit)
             throws SQLException {
         String names;
         List<Object> values = new ArrayList<>();
@@ -160,7 +167,7 @@ final class UserSearch {
         List<String> sets = candidates(connection, filter, values);
         if (sets.isEmpty()) {
             names = CONTAINING;
-            values.addAll(List.of(text, text, spellings));
+            values.addAll(List.of(text, byName, spellings));
         } else {
             names = String.join(" INTERSECT ", sets);
         }
