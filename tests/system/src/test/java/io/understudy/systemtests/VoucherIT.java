@@ -164,7 +164,7 @@ class VoucherIT {
                 why -> why.hasNonNull("refusal"));
         try (Browser browser = signIn(Layout.BETA, "aaa/logins.html?find=" + name)) {
             browser.until(
-                    "document.body?.innerText.includes('the data quota Max-All-Octets of 1 GB is used up')");
+                    "document.body?.innerText.includes('v1-0001 cannot log in now: quota used up')");
             browser.value("void (location.href = 'vouchers.html?batch=1')");
             browser.until("document.body?.innerText.includes('Unused: 99 · Used up: 1')");
         }
