@@ -1,30 +1,11 @@
-// Maintenance: who holds an instance, why and until when; placing a hold and releasing it.
+// Maintenance: placing a hold and releasing it.
 
 import { buttons } from "./dialog.js";
 import { h } from "./dom.js";
-import { sign } from "./parts.js";
-import { clock, duration, t } from "./text.js";
+import { t } from "./text.js";
 
 const HOUR = 3600000;
 const MOST_DAYS = 30;
-
-export function holdBanners(view, said) {
-  return view.groups.flatMap((group) => group.instances).filter((one) => one.hold && one !== said).map((instance) => {
-    const hold = instance.hold;
-    return h("section", { class: "banner busy", "data-key": `hold-${instance.name}`, role: "status" }, sign("busy"),
-      h("div", {},
-        h("h2", {}, t("hold.headline", { instance: instance.name })),
-        h("p", { class: "advice" }, t("hold.who", { by: hold.by, since: clock(hold.since), reason: hold.reason })),
-        h("p", {}, t("hold.until", { until: clock(hold.until), left: duration(Math.max(0, hold.leftMillis) / 1000) }))),
-      h("button", { type: "button", class: "main", "data-do": "release", "data-instance": instance.name }, t("action.RELEASE")));
-  });
-}
-
-export function holdButton(instance) {
-  return instance.hold ? null : h("button", {
-    type: "button", class: "quiet", "data-do": "hold", "data-instance": instance.name,
-  }, t("action.HOLD"));
-}
 
 function local(time) {
   return new Date(time - new Date(time).getTimezoneOffset() * 60000).toISOString().slice(0, 16);

@@ -4,18 +4,8 @@ const ORDER = ["good", "away", "busy", "warn", "alarm"];
 
 export const ACTIONS = ["SWITCHOVER", "FAILOVER", "FALLBACK", "RECOVER", "RESYNC"];
 
-// How grave a node's state is by itself, as the node says; of a node that nothing is told of, that it wants a look.
-export function stateSeverity(state) {
-  return (state.gravity ?? "WARN").toLowerCase();
-}
-
 export function otherNode(instance, node) {
   return node === instance.home ? instance.backup : instance.home;
-}
-
-// Served, ready to be taken over, and nothing else about it that one should see.
-export function isWell(instance) {
-  return severity(instance) === "good";
 }
 
 export function severity(instance) {

@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.systemtests.LaterPackages.Defect;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** {@code understudy cluster upgrade} and its rollback by the manual, on two servers. */
 @Tag("system")
@@ -23,6 +27,7 @@ class UpgradeCommandIT extends UpgradeScenario {
     private static final String PAGE = "install/upgrade.md";
 
     @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void anUpgradeOutlivesItsCommandAndItsCoordinatorAndCanBeUndone() throws Exception {
         String first = running(ALPHA);
         assertTrue(
@@ -71,5 +76,39 @@ class UpgradeCommandIT extends UpgradeScenario {
         BareHosts.follow(hosts.section(PAGE, "Roll back"), UpgradeScenario::succeed);
         Layout.NODES.forEach(node -> assertEquals(first, running(node)));
         site.pair().awaitOutput(ALPHA, "understudy alarms", "instead of the installed package");
+        upgradeInTheConsole();
+    }
+
+    private static void upgradeInTheConsole() throws IOException {
+        site.bringHome();
+        String link =
+                hosts.type(ALPHA, "understudy people link")
+                        .replaceFirst("(?s).*?(https://\\S+#first=\\S+).*", "$1");
+        try (Newcomer user =
+                Newcomer.at(
+                        hosts.lab().place(BareHosts.CLIENT),
+                        hosts.directory().resolve("browser"),
+                        URI.create(link))) {
+            user.reads("Create the first administrator");
+            user.signsIn();
+            user.goesTo("upgrade.html");
+            user.clicks("[data-what=start]");
+            user.types("ask-soak", "0");
+            user.pressesEnter();
+            user.types("field-archive-passphrase", Newcomer.PASSWORD);
+            user.types("field-archive-repeat", Newcomer.PASSWORD);
+            user.pressesEnter();
+            user.reads(".banner.busy", "Step");
+            Await.until(
+                    "the page reports the upgrade",
+                    LIMIT,
+                    () -> user.readsAll("body").toString(),
+                    () -> {
+                        Await.pass(Duration.ofSeconds(2));
+                        return user.readsAll(".banner.good").toString().contains("1.0.1+1 is done");
+                    });
+            user.keeps("upgraded");
+        }
+        Layout.NODES.forEach(node -> assertTrue(running(node).startsWith("1.0.1+1-"), node));
     }
 }

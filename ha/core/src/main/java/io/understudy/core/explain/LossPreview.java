@@ -229,6 +229,8 @@ public final class LossPreview {
     }
 
     private static String span(long millis) {
-        return Sentences.span(Duration.ofMillis(millis));
+        // Rounded to tenths of a second, as the console shows the same estimate.
+        return Sentences.span(
+                Duration.ofMillis(millis < 1000 ? millis : Math.round(millis / 100.0) * 100));
     }
 }
