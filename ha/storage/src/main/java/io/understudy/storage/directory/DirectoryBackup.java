@@ -2,6 +2,7 @@ package io.understudy.storage.directory;
 
 import io.understudy.core.config.files.DirectoryConfiguration;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +18,11 @@ import java.util.Optional;
  */
 public record DirectoryBackup(Path data, DirectoryConfiguration configuration, Clock wall) {
     private static final int READ_ATTEMPTS = 3;
+
+    /**
+     * An insertion into a file moves all later lengths, which an incremental backup sends again.
+     */
+    private static final int FRAME_BYTES = 4 << 20;
 
     private FileTree tree() throws IOException {
         Path root = data.resolve(configuration.path());
@@ -44,8 +50,10 @@ public record DirectoryBackup(Path data, DirectoryConfiguration configuration, C
     void write(FileTree tree, OutputStream stream, Source again) throws IOException {
         TreeScanner scanner = scanner(tree);
         ContentReader contents = new ContentReader(tree);
-        DataOutputStream out =
-                new DataOutputStream(new BufferedOutputStream(stream, ContentReader.CHUNK_BYTES));
+        PathIndex index =
+                new PathIndex(new BufferedOutputStream(stream, ContentReader.CHUNK_BYTES));
+        DataOutputStream out = new DataOutputStream(index);
+        ByteArrayOutputStream frame = new ByteArrayOutputStream();
         if (!tree.top().isEmpty()) {
             // A top entry with a name announces a single file.
             FileEntry parent = tree.stat("").orElseThrow();
@@ -63,26 +71,32 @@ public record DirectoryBackup(Path data, DirectoryConfiguration configuration, C
         for (Optional<FileEntry> entry = scanner.next();
                 entry.isPresent();
                 entry = scanner.next()) {
+            index.beginEntry(entry.get().path());
             if (entry.get().type() == FileEntry.Type.FILE) {
-                writeFile(tree, contents, entry.get(), out);
+                writeFile(tree, contents, entry.get(), frame, out);
             } else {
                 writeEntry(entry.get(), out);
             }
         }
         again.open();
         out.writeBoolean(false);
-        out.flush();
+        index.finish();
     }
 
     private static void writeEntry(FileEntry entry, DataOutputStream out) throws IOException {
         out.writeBoolean(true);
-        entry.write(out);
+        // The stamp differs between the nodes, and a restore does not need it.
+        entry.withStamp(FileEntry.Stamp.UNKNOWN).write(out);
         entry.attributes().extended().write(out);
     }
 
     /** A file that changed while it was read is written again, unless it has grown, as logs do. */
     private static void writeFile(
-            FileTree tree, ContentReader contents, FileEntry first, DataOutputStream out)
+            FileTree tree,
+            ContentReader contents,
+            FileEntry first,
+            ByteArrayOutputStream frame,
+            DataOutputStream out)
             throws IOException {
         Optional<FileEntry> next = Optional.of(first);
         for (int attempt = 0; attempt < READ_ATTEMPTS && next.isPresent(); attempt++) {
@@ -94,11 +108,12 @@ public record DirectoryBackup(Path data, DirectoryConfiguration configuration, C
                         0,
                         entry.attributes().size(),
                         (chunk, length) -> {
-                            if (length > 0) {
-                                out.writeInt(length);
-                                out.write(chunk, 0, length);
+                            frame.write(chunk, 0, length);
+                            if (frame.size() >= FRAME_BYTES) {
+                                writeFrame(frame, out);
                             }
                         });
+                writeFrame(frame, out);
                 out.writeInt(0);
             } catch (NoSuchFileException deleted) {
                 return;
@@ -114,6 +129,15 @@ public record DirectoryBackup(Path data, DirectoryConfiguration configuration, C
                                             !now.hasInodeOf(entry)
                                                     || now.attributes().size()
                                                             <= entry.attributes().size());
+        }
+    }
+
+    private static void writeFrame(ByteArrayOutputStream frame, DataOutputStream out)
+            throws IOException {
+        if (frame.size() > 0) {
+            out.writeInt(frame.size());
+            frame.writeTo(out);
+            frame.reset();
         }
     }
 }

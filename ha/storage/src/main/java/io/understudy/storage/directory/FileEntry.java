@@ -100,6 +100,10 @@ record FileEntry(
         return new FileEntry(path, type, attributes, stamp, newContent, checkedAt, replicated);
     }
 
+    FileEntry withPath(String value) {
+        return new FileEntry(value, type, attributes, stamp, content, checkedMillis, replicated);
+    }
+
     FileEntry withContentOf(FileEntry other) {
         return withContent(other.content, other.checkedMillis);
     }

@@ -8,6 +8,7 @@ import io.understudy.storage.data.CopyDirectory;
 import io.understudy.text.PhrasedIOException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Unpacks a {@link DirectoryBackup} inside a directory, and then replaces its content. */
@@ -43,8 +45,65 @@ public final class RestoredDirectory implements AutoCloseable {
 
     public void unpack(InputStream stream) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
-        in.readBoolean();
-        top = FileEntry.read(in).withExtended(ExtendedAttributes.read(in));
+        top = next(in).orElseThrow(EOFException::new);
+        unpack(in, next(in), Optional::of);
+    }
+
+    /**
+     * Restores one file, link or subdirectory of a backup as the root, which must not exist.
+     *
+     * @param relative its path in the backup
+     * @return false if the backup has no such path
+     */
+    public boolean extract(InputStream stream, Path relative) throws IOException {
+        String path = FileNames.encode(relative);
+        PathIndex.seek(stream, path);
+        DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
+        Optional<FileEntry> found = next(in);
+        while (found.isPresent() && FileNames.compare(found.get().path(), path) < 0) {
+            if (found.get().type() == FileEntry.Type.FILE) {
+                copyContent(in, OutputStream.nullOutputStream());
+            }
+            found = next(in);
+        }
+        if (found.isEmpty() || !found.get().path().equals(path)) {
+            return false;
+        }
+        if (found.get().type() == FileEntry.Type.DIRECTORY) {
+            top = found.get().withPath("");
+            unpack(
+                    in,
+                    next(in),
+                    name ->
+                            name.startsWith(path + "/")
+                                    ? Optional.of(name.substring(path.length() + 1))
+                                    : Optional.empty());
+        } else {
+            top = found.get().withPath("file");
+            unpack(
+                    in,
+                    found,
+                    name -> name.equals(path) ? Optional.of(top.path()) : Optional.empty());
+        }
+        install();
+        if (DurableFile.list(marker).isEmpty()) {
+            Files.delete(marker);
+        }
+        return true;
+    }
+
+    private static Optional<FileEntry> next(DataInputStream in) throws IOException {
+        return in.readBoolean()
+                ? Optional.of(FileEntry.read(in).withExtended(ExtendedAttributes.read(in)))
+                : Optional.empty();
+    }
+
+    /** Unpacks entries up to the first one for which {@code target} has no path. */
+    private void unpack(
+            DataInputStream in,
+            Optional<FileEntry> first,
+            Function<String, Optional<String>> target)
+            throws IOException {
         if (isFile()) {
             marker = TreeRoot.ofFile(root).markerPath();
             staging = marker.resolve(staging.getFileName());
@@ -55,8 +114,12 @@ public final class RestoredDirectory implements AutoCloseable {
         FileTree tree = new FileTree(Files.createDirectory(staging), wall);
         // A directory gets its attributes after its content, which must not inherit them.
         Deque<FileEntry> open = new ArrayDeque<>();
-        while (in.readBoolean()) {
-            FileEntry entry = FileEntry.read(in).withExtended(ExtendedAttributes.read(in));
+        Function<FileEntry, Optional<FileEntry>> moved =
+                entry -> target.apply(entry.path()).map(entry::withPath);
+        for (Optional<FileEntry> next = first.flatMap(moved);
+                next.isPresent();
+                next = next(in).flatMap(moved)) {
+            FileEntry entry = next.get();
 
             while (!open.isEmpty() && !entry.path().startsWith(open.peek().path() + "/")) {
                 tree.setAttributes(open.peek().path(), open.pop());
@@ -94,10 +157,14 @@ public final class RestoredDirectory implements AutoCloseable {
         } else {
             Files.deleteIfExists(path);
             try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
-                for (int length = in.readInt(); length > 0; length = in.readInt()) {
-                    Streams.copy(in, length, out);
-                }
+                copyContent(in, out);
             }
+        }
+    }
+
+    private static void copyContent(DataInputStream in, OutputStream out) throws IOException {
+        for (int length = in.readInt(); length > 0; length = in.readInt()) {
+            Streams.copy(in, length, out);
         }
     }
 

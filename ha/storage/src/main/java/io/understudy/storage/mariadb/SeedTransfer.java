@@ -2,6 +2,7 @@ package io.understudy.storage.mariadb;
 
 import io.understudy.core.lease.Epoch;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.io.ChunkingOutputStream;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.adoption.ConfigurationFiles;
@@ -36,7 +37,7 @@ final class SeedTransfer {
 
     private static final System.Logger LOG = System.getLogger(SeedTransfer.class.getName());
 
-    static final int CHUNK = 128 * 1024;
+    static final int CHUNK = ChunkingOutputStream.MAX_CHUNK_BYTES;
 
     /** A chunk without data, sent while the backup waits for a lock. */
     static final int KEEPALIVE = -1;
@@ -117,6 +118,13 @@ final class SeedTransfer {
     private void pump(Process backup, DataOutputStream out) throws IOException {
         InputStream in = backup.getInputStream();
         byte[] buffer = new byte[CHUNK];
+        // Frames that depended on the pipe's timing would make every incremental backup differ.
+        ChunkingOutputStream frames =
+                new ChunkingOutputStream(
+                        (bytes, offset, length) -> {
+                            out.writeInt(length);
+                            out.write(bytes, offset, length);
+                        });
         long lastData = System.nanoTime();
         long lastSent = lastData;
         while (true) {
@@ -124,10 +132,10 @@ final class SeedTransfer {
             if (in.available() > 0 || !backup.isAlive()) {
                 int read = in.read(buffer);
                 if (read < 0) {
+                    frames.finish();
                     return;
                 }
-                out.writeInt(read);
-                out.write(buffer, 0, read);
+                frames.write(buffer, 0, read);
                 lastData = System.nanoTime();
             } else if (now - lastData > format.silence().toNanos()) {
                 throw new PhrasedIOException(

@@ -142,6 +142,9 @@ final class SeedWriter {
         entry("backup_label", new ByteArrayInputStream(stop[1].getBytes(UTF_8)));
         if (alone) {
             log(firstLog(stop[1]), stop[0]);
+            // The server ends this session before it drops log that a slow reader has held too
+            // long.
+            Queries.text(connection, "SELECT 1");
         }
         out.writeByte(END);
         out.writeLong(files);

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
+import io.understudy.os.io.ChunkingOutputStream;
 import io.understudy.os.process.ProcessId;
 import io.understudy.storage.compare.ContentComparison;
 import io.understudy.storage.compare.Fingerprints;
@@ -35,15 +37,18 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -479,5 +484,51 @@ abstract class EngineContract {
                 beta.events.stream().map(DatabaseEvent::code).toList());
         alpha.makeSynchronous(1);
         Wait.until("the row", LIMIT, () -> beta.sql("SELECT id FROM items").equals(List.of("1")));
+    }
+
+    @Test
+    @Tag("full")
+    void aBackupAfterASmallChangeSharesMostChunksWithThePreviousOne() throws Exception {
+        alpha.engine.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
+        alpha.sql("CREATE TABLE notes (id int PRIMARY KEY, note text)");
+        alpha.sql("INSERT INTO notes VALUES (0, '')");
+        for (int rows = 1; rows < 32_768; rows *= 2) {
+            alpha.sql(
+                    "INSERT INTO notes SELECT id + "
+                            + rows
+                            + ", repeat(md5(concat(id, note)), 40) FROM notes");
+        }
+        if (alpha.place.database().engine() == DatabaseConfiguration.Engine.POSTGRESQL) {
+            // Otherwise autovacuum changes every page between the backups.
+            alpha.sql("VACUUM FREEZE ANALYZE notes");
+        }
+        // The pages are written, so that the backups do not take them from the log.
+        alpha.engine.stop(new Epoch(1), StopMode.ORDERLY, LIMIT);
+        alpha.promote(2);
+        Set<UUID> seen = new HashSet<>();
+        long first = newBytesOfBackup(seen);
+        alpha.sql("CREATE TABLE added (id int PRIMARY KEY)");
+        alpha.sql("UPDATE notes SET note = 'changed' WHERE id < 100");
+        long second = newBytesOfBackup(seen);
+        assertTrue(second < first / 4, second + " of " + first);
+    }
+
+    private long newBytesOfBackup(Set<UUID> seen) throws Exception {
+        AtomicLong added = new AtomicLong();
+        ChunkingOutputStream chunks =
+                new ChunkingOutputStream(
+                        (bytes, offset, length) ->
+                                added.addAndGet(
+                                        seen.add(
+                                                        UUID.nameUUIDFromBytes(
+                                                                Arrays.copyOfRange(
+                                                                        bytes,
+                                                                        offset,
+                                                                        offset + length)))
+                                                ? length
+                                                : 0));
+        alpha.engine.backups().copy(chunks);
+        chunks.finish();
+        return added.get();
     }
 }
