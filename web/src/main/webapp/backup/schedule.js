@@ -11,13 +11,16 @@ import { MIN_LENGTH, mismatch } from "./passphrase.js";
 /**
  * @import { FieldError } from "../page/field.js"
  * @typedef {{ schedule: string, directory: string, keep: number, passphraseSet: boolean, offSite: string, offSiteKeep: number,
- *   pointInTime: boolean, drill: string, compare: string }} Schedule
+ *   pointInTime: boolean, drill: string, compare: string, storage: Record<string, string | number> }} Schedule
  */
 
 const FORM = "backup-schedule";
 /** The server adds it to a new schedule. */
 const DEFAULT_DRILL = "0 4 * * sun";
-const FIELDS = ["schedule", "directory", "keep", "passphrase", "repeat", "offSite", "rcloneConfig", "offSiteKeep", "pointInTime", "drill", "compare"];
+const STORAGE_TEXTS = ["incremental", "bandwidth"];
+const STORAGE = [...STORAGE_TEXTS, "keepDaily", "keepWeekly", "keepMonthly", "offSiteExpiry"];
+const OFF_SITE_ONLY = ["rcloneConfig", "offSiteKeep", "bandwidth", "offSiteExpiry"];
+const FIELDS = ["schedule", "directory", "keep", "passphrase", "repeat", "offSite", "rcloneConfig", "offSiteKeep", "pointInTime", "drill", "compare", ...STORAGE];
 
 /** @type {Record<string, string>} The frequencies, each with the value that it starts with. */
 const FREQUENCIES = { off: "off", daily: "02:30", every: "6h", cron: "30 2 * * sun" };
@@ -69,8 +72,8 @@ export class ScheduleForm {
 
   /** @returns {Record<string, string>} */
   get #values() {
-    const { schedule = "off", offSite = "off", ...others } = this.stored ?? {};
-    const texts = Object.fromEntries(Object.entries(others).map(([name, value]) => [name, String(value)]));
+    const { schedule = "off", offSite = "off", storage = {}, ...others } = this.stored ?? {};
+    const texts = Object.fromEntries(Object.entries({ ...others, ...storage }).map(([name, value]) => [name, String(value)]));
     if (schedule === "off" && (this.#edits.frequency ?? "off") !== "off") texts.drill = DEFAULT_DRILL;
     return { ...texts, ...parse(schedule), offSite: offSite === "off" ? "" : offSite, ...this.#edits };
   }
@@ -80,6 +83,8 @@ export class ScheduleForm {
     const { directory, keep, offSite, rcloneConfig, offSiteKeep, pointInTime, drill, compare, passphrase = "", repeat = "" } = this.#edits;
     const { frequency, schedule } = this.#values;
     const written = `${frequency === "every" ? "every " : ""}${schedule.normalize("NFKC").trim()}`;
+    const storage = STORAGE.filter((name) => name in this.#edits)
+      .map((name) => [name, STORAGE_TEXTS.includes(name) ? this.#edits[name] : Number(this.#edits[name])]);
     this.#errors = mismatch(passphrase, repeat, "repeat");
     if (this.#errors.length === 0) {
       this.#busy = true;
@@ -90,6 +95,7 @@ export class ScheduleForm {
           keep: keep === undefined ? undefined : Number(keep), passphrase: passphrase || undefined,
           offSite, rcloneConfig: rcloneConfig && await chosenFile()?.text(), offSiteKeep: offSiteKeep === undefined ? undefined : Number(offSiteKeep),
           pointInTime: pointInTime === undefined ? undefined : pointInTime === "true", drill, compare,
+          storage: storage.length > 0 ? Object.fromEntries(storage) : undefined,
         });
         this.reset();
         this.#saved = true;
@@ -106,7 +112,10 @@ export class ScheduleForm {
   /** @param {Schedule} stored */
   #fields({ passphraseSet }) {
     const { frequency, schedule, directory, keep, offSite, offSiteKeep, pointInTime, drill, compare } = this.#values;
+    const { incremental, bandwidth, offSiteExpiry } = this.#values;
     const errors = this.#errors;
+    const count = (/** @type {string} */ name, /** @type {string} */ label) =>
+      field({ name, label, errors }, textInput(this.#values[name], { type: "number", required: true, min: 0, max: 1000 }));
     const required = frequency !== "off" && !passphraseSet;
     return [
       h("div", { class: "fields" },
@@ -116,14 +125,22 @@ export class ScheduleForm {
           name: "schedule", key: frequency, label: t(`clusterbackup.when-${frequency}`), hint: t(`clusterbackup.when-${frequency}-hint`), errors,
         }, textInput(schedule, { required: true, maxlength: 100 })),
         field({ name: "keep", label: t("clusterbackup.keep"), hint: t("clusterbackup.keep-hint"), errors },
-          textInput(keep, { type: "number", required: true, min: 1, max: 1000 })),
+          textInput(keep, { type: "number", required: true, min: offSite ? 0 : 1, max: 1000 })),
         field({ name: "directory", label: t("clusterbackup.directory"), hint: t("clusterbackup.directory-hint"), errors },
           textInput(directory, { required: true }))),
+      h("div", { class: "fields" },
+        count("keepDaily", t("clusterbackup.keep-daily")), count("keepWeekly", t("clusterbackup.keep-weekly")), count("keepMonthly", t("clusterbackup.keep-monthly")),
+        field({ name: "incremental", label: t("clusterbackup.incremental"), errors },
+          select([["auto", t("clusterbackup.incremental-auto")], ["on", t("clusterbackup.on")], ["off", t("clusterbackup.frequency-off")]], incremental))),
       h("div", { class: "fields" },
         field({ name: "offSite", label: t("clusterbackup.target"), hint: t("clusterbackup.target-hint"), errors }, textInput(offSite)),
         offSite && field({ name: "rcloneConfig", label: t("clusterbackup.rclone"), hint: t("clusterbackup.rclone-hint"), errors }, h("input", { type: "file" })),
         offSite && field({ name: "offSiteKeep", label: t("clusterbackup.off-site-keep"), hint: t("clusterbackup.off-site-keep-hint"), errors },
-          textInput(offSiteKeep, { type: "number", required: true, min: 0, max: 1000 }))),
+          textInput(offSiteKeep, { type: "number", required: true, min: 0, max: 1000 })),
+        offSite && field({ name: "offSiteExpiry", label: t("clusterbackup.expiry"), hint: t("clusterbackup.expiry-hint"), errors },
+          textInput(offSiteExpiry, { type: "number", required: true, min: 0 })),
+        offSite && field({ name: "bandwidth", label: t("clusterbackup.bandwidth"), hint: t("clusterbackup.bandwidth-hint"), errors },
+          textInput(bandwidth, { required: true }))),
       h("div", { class: "fields" },
         field({ name: "pointInTime", label: t("clusterbackup.windows"), hint: t("clusterbackup.point-in-time-hint"), errors },
           select([["false", t("clusterbackup.frequency-off")], ["true", t("clusterbackup.on")]], pointInTime)),
@@ -141,7 +158,7 @@ export class ScheduleForm {
   render() {
     const title = t("clusterbackup.schedule");
     const { frequency, offSite } = this.#values;
-    const shown = FIELDS.filter((name) => (frequency !== "off" || name !== "schedule") && (offSite || !["rcloneConfig", "offSiteKeep"].includes(name)));
+    const shown = FIELDS.filter((name) => (frequency !== "off" || name !== "schedule") && (offSite || !OFF_SITE_ONLY.includes(name)));
     return this.stored && h("form", { id: FORM, class: "card settings", "data-key": FORM, "aria-label": title },
       h("h2", {}, title),
       h("fieldset", { "data-key": "fields", disabled: this.#busy || !may("backup.manage") }, this.#fields(this.stored)),

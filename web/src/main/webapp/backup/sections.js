@@ -12,7 +12,8 @@ import { headline } from "./status.js";
 
 /**
  * @import { Run, Status } from "./status.js"
- * @typedef {{ name: string, node: string, path: string, bytes: number, created: string, scheduled: boolean }} Archive
+ * @typedef {{ name: string, node: string, path: string, bytes: number, created: string, scheduled: boolean,
+ *   addedBytes?: number | null, damagedFile?: string | null }} Archive
  * @typedef {{ archives: Archive[], unreachable: string[], offSite: Archive[] }} Archives
  */
 
@@ -64,14 +65,19 @@ export function runNote({ kind, state, node, archive, bytes: size, totalBytes, s
  * @param {boolean} restorable whether the cluster has a replicated database
  */
 export function archiveCard({ archives, unreachable, offSite }, busy, downloads, restorable) {
+  const damaged = [...archives, ...offSite].flatMap(({ damagedFile }) => damagedFile ?? []);
+  const warnings = [...unreachable.map((node) => t("clusterbackup.unreachable", { node })),
+    ...damaged.slice(0, 1).map((file) => t("clusterbackup.damaged", { number: damaged.length, file }))];
   return list({
     name: "archives", title: "clusterbackup.archives", titled: true, rows: archives, key: ({ node, name }) => `${node}/${name}`, empty: "clusterbackup.no-archives",
-    about: [warningLines(unreachable.map((node) => t("clusterbackup.unreachable", { node }))), offSite.length > 0
+    about: [warningLines(warnings), offSite.length > 0
       ? t("clusterbackup.off-site-count", { number: offSite.length, time: both(offSite[0].created) }) : archives.length > 0 && t("clusterbackup.off-site")],
     columns: [
       ["clusterbackup.created", ({ created, scheduled }) => [sortBy(created, both(created)), small(t(scheduled ? "clusterbackup.scheduled" : "clusterbackup.manual"))]],
       ["clusterbackup.file", ({ name, node, path }) => [name, small(`${node}: ${path.endsWith(name) ? path.slice(0, -name.length) : path}`, "print")]],
-      ["clusterbackup.size", (one) => [sortBy(one.bytes, bytes(one.bytes)), downloads.has(one.name) && small(t("clusterbackup.downloading"))]],
+      ["clusterbackup.size", (one) => [sortBy(one.bytes, bytes(one.bytes)),
+        typeof one.addedBytes === "number" && small(t("clusterbackup.added", { size: bytes(one.addedBytes) })),
+        downloads.has(one.name) && small(t("clusterbackup.downloading"))]],
     ],
     menu: may("backup.manage") && (({ name: value }) => [
       button("download", "clusterbackup.download", { value, disabled: downloads.has(value) }),

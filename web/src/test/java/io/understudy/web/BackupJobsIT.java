@@ -197,6 +197,7 @@ class BackupJobsIT {
                         null,
                         null,
                         "off",
+                        null,
                         null),
                 "ann");
         FailingSteps.NEXT.add("cluster-backup/upload");

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupState;
+import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import io.understudy.core.view.ClusterBackupView.ContentCheck;
 import io.understudy.core.view.ClusterBackupView.RecoveryWindow;
 import io.understudy.core.view.ClusterBackupView.StoreCoverage;
 import io.understudy.core.view.ClusterBackupView.StoreKind;
 import io.understudy.web.backup.FakeClusterBackups;
 import io.understudy.web.browser.Browser;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,6 +131,7 @@ class ClusterBackupPagesTest {
                         true,
                         null,
                         null,
+                        null,
                         null),
                 "ann");
         backups.create(null, false, "ann");
@@ -238,7 +241,7 @@ class ClusterBackupPagesTest {
     }
 
     @Test
-    void theOffSiteTargetIsSavedWithItsConfigurationFile() {
+    void theOffSiteTargetIsSavedWithItsConfigurationFile() throws IOException {
         user.visit("cluster-backup.html");
         user.enter("offSite", "vault:campus");
         browser.value(
@@ -252,6 +255,9 @@ class ClusterBackupPagesTest {
 }
 """);
         browser.choose("#field-pointInTime", "true");
+        user.enter("keepMonthly", "12");
+        user.enter("bandwidth", "20");
+        browser.look("backup-schedule");
         browser.click(SAVE);
         user.sees(".coverage", "Off-site target: vault:campus");
         assertEquals(
@@ -266,14 +272,23 @@ class ClusterBackupPagesTest {
                         true,
                         null,
                         null,
-                        null),
+                        null,
+                        new BackupStorage(null, "20", null, null, 12, null)),
                 backups.lastChange);
     }
 
     @Test
     void anArchivesNameStaysText() {
         backups.archives.add(
-                new BackupArchive(MARKUP, "beta", "/b/" + MARKUP, 1, "2026-03-01T02:30:00Z", true));
+                new BackupArchive(
+                        MARKUP,
+                        "beta",
+                        "/b/" + MARKUP,
+                        1,
+                        "2026-03-01T02:30:00Z",
+                        true,
+                        null,
+                        null));
         user.visit("cluster-backup.html");
         user.sees("[data-list=archives]", MARKUP);
         browser.click("[data-backup=delete]");

@@ -5,6 +5,8 @@ import static io.understudy.systemtests.Layout.BETA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +86,7 @@ class PointInTimeIT extends AdoptedPair {
     private GuidePair pair;
 
     @Test
-    @Timeout(value = 25, unit = TimeUnit.MINUTES)
+    @Timeout(value = 35, unit = TimeUnit.MINUTES)
     void exactlyTheRowsBeforeTheMistakeComeBackOnNewHosts() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         Assumptions.assumeTrue(
@@ -95,6 +97,7 @@ class PointInTimeIT extends AdoptedPair {
             setUp();
             recoverWithoutTheTarget();
             time = failOverAndDrop();
+            backUpAgainAndRestoreOneFile();
             checkTheStandby();
             undoOnTheRunningPair(time);
         }
@@ -141,7 +144,7 @@ class PointInTimeIT extends AdoptedPair {
     }
 
     private void recoverWithoutTheTarget() {
-        String time = hosts.type(ALPHA, "date -Iseconds");
+        String time = "'" + hosts.type(ALPHA, "date '+%F %T'") + "'";
         // This saves the log up to now.
         hosts.type(ALPHA, "understudy cluster-backup recover bundled");
         hosts.type(ALPHA, "ip route add unreachable 10.77.0.4/32");
@@ -215,6 +218,20 @@ class PointInTimeIT extends AdoptedPair {
         return time;
     }
 
+    private void backUpAgainAndRestoreOneFile() throws IOException {
+        hosts.type(ALPHA, "understudy backup run");
+        JsonNode newest =
+                new JsonMapper()
+                        .readTree(hosts.type(ALPHA, "understudy backup list --json"))
+                        .at("/offSite/0");
+        assertTrue(
+                newest.get("addedBytes").asLong() < newest.get("bytes").asLong(), newest::toString);
+        pair.follow(PAGE, "Restore one file");
+        assertEquals(
+                "first www-data",
+                hosts.type(ALPHA, "echo $(cat settings.ini; stat -c %U settings.ini)"));
+    }
+
     private void checkTheStandby() {
         hosts.type(
                 BETA,
@@ -244,7 +261,7 @@ class PointInTimeIT extends AdoptedPair {
     }
 
     private void undoOnTheRunningPair(String time) throws IOException {
-        assertRefused("recover mariadb --to-time '2026-01-05 09:41'", "has no time zone");
+        assertRefused("recover mariadb --to-time '01/05/2026 09:41'", "is ambiguous");
 
         String bundled =
                 hosts.type(ALPHA, "understudy cluster-backup recover bundled --to-time " + time);

@@ -1,15 +1,18 @@
 package io.understudy.systemtests;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cli.remote.NodeClient;
+import io.understudy.core.view.ClusterBackupView;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -34,6 +37,7 @@ class ScheduleUpgradeIT {
         Cluster cluster = Cluster.make();
         try {
             upgradeAndRollBack(cluster, released);
+            restoreWhatTheReleaseSaves(cluster);
         } catch (Exception | AssertionError e) {
             cluster.abandon("ScheduleUpgradeIT", e);
             throw e;
@@ -80,6 +84,61 @@ class ScheduleUpgradeIT {
         assertEquals(minutes.stream().distinct().toList(), minutes);
     }
 
+    /** Both nodes run 1.0.0 again. The row is only in the log, and the command is of this build. */
+    private static void restoreWhatTheReleaseSaves(Cluster cluster)
+            throws IOException, InterruptedException {
+        Path home = cluster.layout().directory();
+        WokenReader.run(
+                cluster,
+                Layout.ALPHA,
+                "backup",
+                "schedule",
+                "0 0 1 1 *",
+                "--directory",
+                home + "/archives",
+                "--point-in-time");
+        awaitSavedLog(cluster);
+        WokenReader.run(
+                cluster,
+                Layout.ALPHA,
+                "db",
+                "shell",
+                "-c",
+                "CREATE TABLE notes AS SELECT 'only in the log'::text AS note");
+        awaitSavedLog(cluster);
+        Process export =
+                new ProcessBuilder(
+                                cluster.distribution().checkout() + "/bin/understudy",
+                                "backup",
+                                "export",
+                                "archives",
+                                "--passphrase-file",
+                                "passphrase",
+                                "--output",
+                                "dump.sql")
+                        .directory(home.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(export.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, export.waitFor(), output);
+        assertTrue(Files.readString(home.resolve("dump.sql")).contains("only in the log"), output);
+    }
+
+    private static void awaitSavedLog(Cluster cluster) {
+        Instant since = Instant.now();
+        Await.until(
+                "the saved log",
+                Duration.ofMinutes(4),
+                cluster::describe,
+                () ->
+                        get(cluster, "cluster-backup", ClusterBackupView.class)
+                                .stores()
+                                .get(0)
+                                .windows()
+                                .stream()
+                                .anyMatch(window -> Instant.parse(window.to()).isAfter(since)));
+    }
+
     private static void awaitBackupOfAlpha(Cluster cluster) {
         Instant since = Instant.now();
         Await.until(
@@ -96,14 +155,13 @@ class ScheduleUpgradeIT {
     }
 
     private static List<BackupArchive> archives(Cluster cluster) {
+        return get(cluster, "cluster-backup/archives", BackupArchives.class).archives();
+    }
+
+    private static <T> T get(Cluster cluster, String path, Class<T> type) {
         try {
-            return NodeClient.JSON
-                    .readValue(
-                            cluster.node(Layout.ALPHA)
-                                    .part("GET", "cluster-backup/archives", null)
-                                    .body(),
-                            BackupArchives.class)
-                    .archives();
+            return NodeClient.JSON.readValue(
+                    cluster.node(Layout.ALPHA).part("GET", path, null).body(), type);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

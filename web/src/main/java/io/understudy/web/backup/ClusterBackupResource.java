@@ -75,7 +75,7 @@ public class ClusterBackupResource {
      * What to restore.
      *
      * @param database NAME or INSTANCE/NAME; null if there is only one
-     * @param time with its zone; null for the newest data
+     * @param time in the node's zone unless it names one; null for the newest data
      * @param archive an archive or a backup set; null for the one that suits the time
      * @param passphrase null for that of the schedule
      */
@@ -156,8 +156,10 @@ public class ClusterBackupResource {
             throws RefusedException {
         requireSecure(request);
         ClusterBackups.Download download = source.backups().download(name);
+        // An incremental archive is converted as it is sent.
+        Long length = download.archive().addedBytes() == null ? download.archive().bytes() : null;
         return Response.ok(download.content(), MediaType.APPLICATION_OCTET_STREAM)
-                .header(HttpHeaders.CONTENT_LENGTH, download.archive().bytes())
+                .header(HttpHeaders.CONTENT_LENGTH, length)
                 .header(
                         HttpHeaders.CONTENT_DISPOSITION,
                         "attachment; filename=\"" + download.archive().name() + "\"")
@@ -227,7 +229,7 @@ public class ClusterBackupResource {
             responseCode = "202",
             description = "The run has started",
             content = @Content(schema = @Schema(implementation = BackupRun.class)))
-    @APIResponse(responseCode = "400", description = "The time is malformed or has no zone")
+    @APIResponse(responseCode = "400", description = "The time is malformed or ambiguous")
     @APIResponse(responseCode = "403", description = PLAIN_HTTP)
     @APIResponse(responseCode = "404", description = "There is no such replicated database")
     @APIResponse(responseCode = "409", description = "The database is being restored")

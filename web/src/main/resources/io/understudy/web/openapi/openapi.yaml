@@ -2382,7 +2382,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/ClusterBackupBackupRun"
         "400":
-          description: "The time is malformed or has no zone"
+          description: "The time is malformed or ambiguous"
           $ref: "#/components/responses/Problem"
         "403":
           description: "Sent from another host without HTTPS"
@@ -9147,6 +9147,10 @@ components:
           type:
           - "string"
           - "null"
+        storage:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ClusterBackupBackupStorage"
     Begun:
       type: "object"
       properties:
@@ -9536,6 +9540,15 @@ components:
           - "null"
         scheduled:
           type: "boolean"
+        addedBytes:
+          type:
+          - "integer"
+          - "null"
+          format: "int64"
+        damagedFile:
+          type:
+          - "string"
+          - "null"
       required:
       - "bytes"
       - "scheduled"
@@ -9684,6 +9697,10 @@ components:
           type:
           - "string"
           - "null"
+        storage:
+          anyOf:
+          - type: "null"
+          - $ref: "#/components/schemas/ClusterBackupBackupStorage"
       required:
       - "keep"
       - "passphraseSet"
@@ -9696,6 +9713,37 @@ components:
       - "OK"
       - "OLD"
       - "FAILED"
+    ClusterBackupBackupStorage:
+      type: "object"
+      properties:
+        incremental:
+          type:
+          - "string"
+          - "null"
+        bandwidth:
+          type:
+          - "string"
+          - "null"
+        keepDaily:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        keepWeekly:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        keepMonthly:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
+        offSiteExpiry:
+          type:
+          - "integer"
+          - "null"
+          format: "int32"
     ClusterBackupContentCheck:
       type: "object"
       properties:

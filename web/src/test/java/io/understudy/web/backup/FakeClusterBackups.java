@@ -13,6 +13,7 @@ import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
+import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.core.view.ClusterBackupView.StoreCoverage;
 import io.understudy.node.face.ErrorCode;
@@ -57,7 +58,18 @@ public final class FakeClusterBackups implements ClusterBackups {
 
     public static BackupSchedule off(String directory, int keep) {
         return new BackupSchedule(
-                "off", directory, keep, false, null, "off", keep, false, List.of(), "off", "off");
+                "off",
+                directory,
+                keep,
+                false,
+                null,
+                "off",
+                keep,
+                false,
+                List.of(),
+                "off",
+                "off",
+                new BackupStorage("auto", "off", 0, 0, 0, 0));
     }
 
     /** Forgets all archives, runs and the schedule. */
@@ -112,7 +124,9 @@ public final class FakeClusterBackups implements ClusterBackups {
         check(given);
         String name = "campus-" + (runs.size() + 1) + "-alpha-manual.backup";
         archives.add(
-                0, new BackupArchive(name, "alpha", "/b/" + name, CONTENT.length, TIME, false));
+                0,
+                new BackupArchive(
+                        name, "alpha", "/b/" + name, CONTENT.length, TIME, false, null, null));
         state = BackupState.OK;
         return ended(BackupRunKind.CREATE, name, by);
     }
@@ -282,7 +296,8 @@ public final class FakeClusterBackups implements ClusterBackups {
                         Objects.requireNonNullElse(change.pointInTime(), schedule.pointInTime()),
                         Objects.requireNonNullElse(change.exclude(), schedule.exclude()),
                         Objects.requireNonNullElse(change.drill(), schedule.drill()),
-                        Objects.requireNonNullElse(change.compare(), schedule.compare()));
+                        Objects.requireNonNullElse(change.compare(), schedule.compare()),
+                        schedule.storage());
         lastChange = change;
         return schedule;
     }

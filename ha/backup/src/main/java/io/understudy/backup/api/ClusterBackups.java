@@ -6,6 +6,7 @@ import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
+import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
@@ -32,7 +33,8 @@ public interface ClusterBackups {
             Boolean pointInTime,
             List<String> exclude,
             String drill,
-            String compare) {
+            String compare,
+            BackupStorage storage) {
 
         @Override
         public String toString() {
@@ -64,7 +66,7 @@ public interface ClusterBackups {
     /**
      * Starts restoring a replicated database beside the live one, on the node that serves it.
      *
-     * @param time with its zone; null for the newest data
+     * @param time in the node's zone unless it names one; null for the newest data
      * @param archive null for the one that suits the time
      */
     BackupRun restore(String database, String time, String archive, String passphrase, String by)

@@ -23,25 +23,31 @@ public final class ArchiveKey {
     private static final byte[] MAGIC = "UNDERSTUDYBACKUP".getBytes(StandardCharsets.US_ASCII);
     static final int GZIP_FORMAT = 1;
     private static final int FORMAT = 2;
+    private static final int INCREMENTAL_FORMAT = 3;
     private static final int ITERATIONS = 600_000;
     private static final int MAX_ITERATIONS = 10_000_000;
     private static final int SALT_BYTES = 16;
     private static final int CHECK_BYTES = 32;
     private static final int PARAMETER_BYTES = MAGIC.length + 4 + 4 + SALT_BYTES;
-    static final int HEADER_BYTES = PARAMETER_BYTES + CHECK_BYTES + 4;
+    public static final int HEADER_BYTES = PARAMETER_BYTES + CHECK_BYTES + 4;
 
     private final byte[] header;
     private final byte[] key;
+    private final byte[] master;
 
     private ArchiveKey(int format, Passphrase passphrase, int iterations, byte[] salt) {
-        byte[] parameters =
+        this(
                 ByteBuffer.allocate(PARAMETER_BYTES)
                         .put(MAGIC)
                         .putInt(format)
                         .putInt(iterations)
                         .put(salt)
-                        .array();
-        byte[] master = pbkdf2(passphrase, iterations, salt);
+                        .array(),
+                pbkdf2(passphrase, iterations, salt));
+    }
+
+    private ArchiveKey(byte[] parameters, byte[] master) {
+        this.master = master;
         ByteBuffer all =
                 ByteBuffer.allocate(HEADER_BYTES)
                         .put(parameters)
@@ -67,7 +73,10 @@ public final class ArchiveKey {
         return of(in.readNBytes(HEADER_BYTES), passphrase);
     }
 
-    static ArchiveKey of(byte[] header, Passphrase passphrase) throws IOException {
+    /**
+     * Checks a header without the passphrase, and returns whether the archive's data is in packs.
+     */
+    public static boolean isIncremental(byte[] header) throws BackupException {
         int compared = Math.min(header.length, MAGIC.length);
         if (!Arrays.equals(header, 0, compared, MAGIC, 0, compared)) {
             throw new BackupException(
@@ -78,7 +87,7 @@ public final class ArchiveKey {
         }
         ByteBuffer fields = ByteBuffer.wrap(header).position(MAGIC.length);
         int format = fields.getInt();
-        if (format > FORMAT) {
+        if (format > INCREMENTAL_FORMAT) {
             throw BackupException.newer(Phrase.of("backup.format", format));
         }
         int iterations = fields.getInt();
@@ -88,6 +97,15 @@ public final class ArchiveKey {
                 || iterations > MAX_ITERATIONS) {
             throw BackupException.damaged();
         }
+        return format == INCREMENTAL_FORMAT;
+    }
+
+    /** Derives the key of a header, and checks the passphrase against it. */
+    public static ArchiveKey of(byte[] header, Passphrase passphrase) throws BackupException {
+        isIncremental(header);
+        ByteBuffer fields = ByteBuffer.wrap(header).position(MAGIC.length);
+        int format = fields.getInt();
+        int iterations = fields.getInt();
         byte[] salt = new byte[SALT_BYTES];
         fields.get(salt);
         ArchiveKey derived = new ArchiveKey(format, passphrase, iterations, salt);
@@ -116,7 +134,21 @@ public final class ArchiveKey {
         }
     }
 
-    byte[] header() {
+    /** Returns this key with the header of incremental archives, which may share it. */
+    public ArchiveKey incremental() {
+        return new ArchiveKey(
+                ByteBuffer.wrap(Arrays.copyOf(header, PARAMETER_BYTES))
+                        .putInt(MAGIC.length, INCREMENTAL_FORMAT)
+                        .array(),
+                master);
+    }
+
+    /** Returns the encryption key of one of the files that share this header. */
+    public byte[] derive(String purpose) {
+        return NativeCrypto.hmac(key, purpose.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public byte[] header() {
         return header.clone();
     }
 

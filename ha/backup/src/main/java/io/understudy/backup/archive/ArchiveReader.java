@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.StreamCorruptedException;
 import java.io.UTFDataFormatException;
 import java.util.HashMap;
@@ -27,6 +28,16 @@ public final class ArchiveReader implements Closeable {
     private final InputStream plain;
     private final EntryReader entries;
     private final BackupManifest manifest;
+    private final Resolver resolver;
+
+    /** Gives the content of the entries that follow the manifest. */
+    public interface Resolver extends Closeable {
+        /** Returns the content that an entry stands for; it is valid until the next call. */
+        InputStream resolve(InputStream entry) throws IOException;
+
+        @Override
+        default void close() throws IOException {}
+    }
 
     /** Receives the entries. What it does not read is checked and skipped. */
     public interface Visitor {
@@ -44,16 +55,29 @@ public final class ArchiveReader implements Closeable {
      * @throws BackupException if the passphrase is wrong, or the archive damaged or too new
      */
     public ArchiveReader(InputStream source, Passphrase passphrase) throws IOException {
+        this(source, readKey(source, passphrase));
+    }
+
+    private ArchiveReader(InputStream source, ArchiveKey key) throws IOException {
+        this(source, key.key(), key.format() == ArchiveKey.GZIP_FORMAT, entry -> entry);
+    }
+
+    /** Reads the blocks after a header that the caller has read. Closing it closes the resolver. */
+    public ArchiveReader(InputStream source, byte[] key, Resolver resolver) throws IOException {
+        this(source, key, false, resolver);
+    }
+
+    private ArchiveReader(InputStream source, byte[] key, boolean gzip, Resolver resolver)
+            throws IOException {
         this.source = new BufferedInputStream(source);
+        this.resolver = resolver;
         try {
-            ArchiveKey key = ArchiveKey.read(this.source, passphrase);
-            if (key.format() == ArchiveKey.GZIP_FORMAT) {
+            if (gzip) {
                 decrypted =
-                        new DecryptingInputStream(
-                                this.source, new GzipChunks(this.source, key.key()));
+                        new DecryptingInputStream(this.source, new GzipChunks(this.source, key));
                 plain = new BufferedInputStream(new GZIPInputStream(decrypted, 64 * 1024));
             } else {
-                blocks = new BlockReader(this.source, key.key());
+                blocks = new BlockReader(this.source, key);
                 decrypted = new DecryptingInputStream(this.source, blocks::next);
                 plain = decrypted;
             }
@@ -66,6 +90,32 @@ public final class ArchiveReader implements Closeable {
             release();
             throw classified(e);
         }
+    }
+
+    private static ArchiveKey readKey(InputStream source, Passphrase passphrase)
+            throws IOException {
+        try {
+            return ArchiveKey.read(source, passphrase);
+        } catch (IOException e) {
+            source.close();
+            throw classified(e);
+        }
+    }
+
+    /** Reads the rest into another archive. */
+    public void copyTo(EntrySink sink) throws IOException {
+        read(
+                new Visitor() {
+                    @Override
+                    public void store(Store store, InputStream content) throws IOException {
+                        sink.add(store.entry(), content::transferTo);
+                    }
+
+                    @Override
+                    public void log(String name, InputStream content) throws IOException {
+                        sink.add(name, content::transferTo);
+                    }
+                });
     }
 
     public BackupManifest manifest() {
@@ -91,13 +141,15 @@ public final class ArchiveReader implements Closeable {
             for (Optional<String> next = entries.next(); next.isPresent(); next = entries.next()) {
                 String name = next.get();
                 Store database = expected.remove(name);
+                InputStream content = resolver.resolve(entries.content());
                 if (database != null) {
-                    visitor.store(database, entries.content());
+                    visitor.store(database, content);
                 } else if (name.matches("events/[^/]+|audit/[^/]+/.+")) {
-                    visitor.log(name, entries.content());
+                    visitor.log(name, content);
                 } else {
                     throw BackupException.damaged();
                 }
+                content.transferTo(OutputStream.nullOutputStream());
             }
             if (!expected.isEmpty() || plain.read() >= 0 || decrypted.read() >= 0) {
                 throw BackupException.damaged();
@@ -113,7 +165,7 @@ public final class ArchiveReader implements Closeable {
             while (!entries.next().orElseThrow(BackupException::damaged).equals(store.entry())) {
                 // Skipping authenticates too.
             }
-            visitor.store(store, entries.content());
+            visitor.store(store, resolver.resolve(entries.content()));
         } catch (IOException e) {
             throw classified(e);
         }
@@ -139,6 +191,8 @@ public final class ArchiveReader implements Closeable {
         if (blocks != null) {
             blocks.close();
         }
-        source.close();
+        try (resolver) {
+            source.close();
+        }
     }
 }

@@ -11,7 +11,7 @@ public final class ArchiveWriter {
     /** Adds the entries that follow the manifest. */
     @FunctionalInterface
     public interface Entries {
-        void addTo(EntryWriter writer) throws IOException;
+        void addTo(EntrySink writer) throws IOException;
     }
 
     private ArchiveWriter() {}
@@ -21,7 +21,14 @@ public final class ArchiveWriter {
             OutputStream out, ArchiveKey key, BackupManifest manifest, Entries entries)
             throws IOException {
         out.write(key.header());
-        try (BlockOutputStream blocks = new BlockOutputStream(out, key.key())) {
+        writeBlocks(out, key.key(), manifest, entries);
+    }
+
+    /** Writes the encrypted part of an archive, after a header that the caller has written. */
+    public static void writeBlocks(
+            OutputStream out, byte[] key, BackupManifest manifest, Entries entries)
+            throws IOException {
+        try (BlockOutputStream blocks = new BlockOutputStream(out, key)) {
             EntryWriter writer = new EntryWriter(blocks);
             writer.add(BackupManifest.ENTRY, entry -> entry.write(PeerJson.write(manifest)));
             entries.addTo(writer);

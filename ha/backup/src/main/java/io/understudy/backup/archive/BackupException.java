@@ -9,6 +9,7 @@ import io.understudy.text.PhrasedIOException;
 import io.understudy.text.SingleLine;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.util.Set;
 
 /** A backup cannot be written, read or restored. Carries translatable cause and next step. */
 public final class BackupException extends PhrasedIOException {
@@ -47,7 +48,28 @@ public final class BackupException extends PhrasedIOException {
                 Phrase.of("backup.free-space"));
     }
 
-    static BackupException damaged() {
+    /** Returns whether the passphrase does not fit. */
+    public boolean isWrongPassphrase() {
+        return phrase().key().equals("backup.wrong-passphrase");
+    }
+
+    /** Returns whether a file is not as it was written. */
+    public boolean isDamage() {
+        return Set.of(
+                        "heard.backup-damaged",
+                        "heard.backup-truncated",
+                        "backup.not-an-archive",
+                        "backup.pack-unusable")
+                .contains(phrase().key());
+    }
+
+    /** An incremental archive needs a file that is missing or damaged. */
+    public static BackupException packUnusable(String name) {
+        return new BackupException(
+                Phrase.of("backup.pack-unusable", name), Phrase.of("backup.put-pack-back"));
+    }
+
+    public static BackupException damaged() {
         return new BackupException(
                 Phrase.of("heard.backup-damaged"), Phrase.of("backup.use-another"));
     }

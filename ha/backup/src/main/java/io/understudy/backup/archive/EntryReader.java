@@ -33,6 +33,13 @@ public final class EntryReader {
         return content;
     }
 
+    /** Copies the remaining entries. */
+    public void copyTo(EntrySink sink) throws IOException {
+        for (Optional<String> name = next(); name.isPresent(); name = next()) {
+            sink.add(name.get(), content::transferTo);
+        }
+    }
+
     static String requireRelative(String path) throws BackupException {
         if (!RelativePath.isSafe(path)) {
             throw BackupException.unsafePath(path);

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /** Writes named entries whose sizes need not be known in advance. */
-public final class EntryWriter {
+public final class EntryWriter implements EntrySink {
 
     private final DataOutputStream out;
 
@@ -19,7 +19,7 @@ public final class EntryWriter {
         this.out = new DataOutputStream(out);
     }
 
-    /** Adds an entry; {@code name} is a relative path. */
+    @Override
     public void add(String name, Content content) throws IOException {
         content.writeTo(begin(name));
         end();

@@ -2,12 +2,10 @@ package io.understudy.backup.archive;
 
 import io.understudy.backup.set.BlockOutputStream;
 import io.understudy.backup.set.BlockReader;
-import io.understudy.cluster.tls.NativeCrypto;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -17,6 +15,8 @@ import java.util.Arrays;
 public final class LogCipher {
     private final Passphrase passphrase;
     private ArchiveKey last;
+    private byte[] refusedHeader;
+    private BackupException refusal;
 
     /** Reads the content of a piece. */
     public interface Reader {
@@ -36,14 +36,23 @@ public final class LogCipher {
     }
 
     private static byte[] keyOf(ArchiveKey key, String name) {
-        return NativeCrypto.hmac(key.key(), ("log " + name).getBytes(StandardCharsets.UTF_8));
+        return key.derive("log " + name);
     }
 
     public void decrypt(InputStream piece, String name, Reader reader) throws IOException {
         InputStream in = new BufferedInputStream(piece);
         byte[] header = in.readNBytes(ArchiveKey.HEADER_BYTES);
+        if (Arrays.equals(refusedHeader, header)) {
+            throw refusal;
+        }
         if (last == null || !Arrays.equals(last.header(), header)) {
-            last = ArchiveKey.of(header, passphrase);
+            try {
+                last = ArchiveKey.of(header, passphrase);
+            } catch (BackupException e) {
+                refusedHeader = header;
+                refusal = e;
+                throw e;
+            }
         }
         try (BlockReader blocks = new BlockReader(in, keyOf(last, name))) {
             EntryReader entries = new EntryReader(new DecryptingInputStream(in, blocks::next));

@@ -3,6 +3,7 @@ package io.understudy.backup.cluster;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.EntryWriter;
 import io.understudy.backup.catalog.Destination;
+import io.understudy.backup.pack.ArchiveSize;
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.node.access.NodeAccess;
@@ -11,10 +12,11 @@ import io.understudy.os.files.PrivateFiles;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
 import java.io.BufferedOutputStream;
-import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -83,16 +85,24 @@ final class ArchiveDirectory {
     List<BackupArchive> list() throws IOException {
         List<BackupArchive> archives = new ArrayList<>();
         for (String name : fileNames()) {
-            File file = path.resolve(name).toFile();
-            own(name)
-                    .filter(archive -> file.isFile())
-                    .ifPresent(
-                            archive ->
-                                    archives.add(
-                                            Catalog.view(
-                                                    archive, node, file.getPath(), file.length())));
+            Optional<ArchiveName> archive =
+                    own(name).filter(any -> Files.isRegularFile(path.resolve(name)));
+            if (archive.isPresent()) {
+                archives.add(view(archive.get()));
+            }
         }
         return archives;
+    }
+
+    BackupArchive view(ArchiveName name) throws IOException {
+        Path file = path.resolve(name.toString());
+        Optional<ArchiveSize> size;
+        try (InputStream in = Files.newInputStream(file)) {
+            size = ArchiveSize.read(in);
+        } catch (NoSuchFileException | AccessDeniedException unreadable) {
+            size = Optional.empty();
+        }
+        return Catalog.view(name, node, file.toString(), file.toFile().length(), size);
     }
 
     private List<String> fileNames() throws IOException {

@@ -3,6 +3,7 @@ package io.understudy.backup.cluster;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.EntryReader;
+import io.understudy.backup.archive.EntrySink;
 import io.understudy.backup.archive.EntryWriter;
 import io.understudy.backup.archive.RestorePlan;
 import io.understudy.backup.archive.Store;
@@ -61,8 +62,9 @@ final class ArchiveSource {
         this.secretFile = secretFile.toAbsolutePath();
         node.server().handle(HOST, request -> host());
         node.server()
-                .handleStream(
+                .handleSlowStream(
                         AUDIT,
+                        StoreSource.UPLOAD_PAUSE,
                         (request, out) -> {
                             EntryWriter writer = new EntryWriter(out);
                             addOwnAuditLog(writer);
@@ -201,35 +203,33 @@ final class ArchiveSource {
                 .all().stream().allMatch(store -> node.active(store.instanceName()).isPresent());
     }
 
-    /** Adds the entries that follow the manifest. */
-    void addEntries(BackupManifest manifest, ArchiveName archive, EntryWriter writer)
+    /**
+     * Adds the entries that follow the manifest.
+     *
+     * @param slowly whether the writer waits for an off-site target
+     */
+    void addEntries(BackupManifest manifest, ArchiveName archive, boolean slowly, EntrySink writer)
             throws IOException {
         for (Store database : manifest.databases()) {
-            writer.add(database.entry(), out -> contents.copy(database, archive, out));
+            writer.add(database.entry(), out -> contents.copy(database, archive, slowly, out));
         }
         addLogs(writer, BackupManifest.EVENTS, node.data().resolve("events").resolve("log"), true);
         addOwnAuditLog(writer);
         for (BackupManifest.Host host : manifest.hosts().subList(1, manifest.hosts().size())) {
             try (InputStream in =
                     node.client().open(NodeName.of(host.name()), AUDIT, null, TIMEOUT)) {
-                EntryReader entries = new EntryReader(in);
-                for (Optional<String> name = entries.next();
-                        name.isPresent();
-                        name = entries.next()) {
-                    writer.add(name.get(), entries.content()::transferTo);
-                }
+                new EntryReader(in).copyTo(writer);
             }
         }
     }
 
-    private void addOwnAuditLog(EntryWriter writer) throws IOException {
+    private void addOwnAuditLog(EntrySink writer) throws IOException {
         String prefix = BackupManifest.AUDIT + node.node().name() + "/";
         addLogs(writer, prefix, node.data().resolve("audit"), false);
     }
 
     /** Log files have a few megabytes at most, and may be appended to or rotated meanwhile. */
-    private static void addLogs(
-            EntryWriter writer, String prefix, Path directory, boolean wholeLines)
+    private static void addLogs(EntrySink writer, String prefix, Path directory, boolean wholeLines)
             throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(directory)) {

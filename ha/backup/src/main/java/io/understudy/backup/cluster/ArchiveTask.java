@@ -1,32 +1,27 @@
 package io.understudy.backup.cluster;
 
 import io.understudy.backup.api.CopyRequest;
-import io.understudy.backup.archive.ArchiveKey;
 import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.ArchiveWriter;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.pack.PackedArchives;
 import io.understudy.backup.repository.ArchiveName;
-import io.understudy.backup.repository.RcloneRepository;
-import io.understudy.backup.repository.Repository;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
-import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
-import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.node.face.RefusedException;
 import io.understudy.os.io.Streams;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZonedDateTime;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The steps that write, verify and upload an archive. The passphrase is only here, and is dropped
@@ -36,6 +31,10 @@ public final class ArchiveTask extends ClusterTask {
     private final Passphrase passphrase;
     private final ArchiveDirectory directory;
     private final boolean local;
+    private final boolean incremental;
+
+    /** Whether the archive goes straight to the off-site target. */
+    private final boolean direct;
 
     /**
      * @param passphrase null if the archive is only uploaded
@@ -51,145 +50,150 @@ public final class ArchiveTask extends ClusterTask {
         this.local = local;
         this.passphrase = passphrase;
         this.directory = directory;
+        BackupPlan plan = context.plans().plan();
+        // An archive with a passphrase of its own can share nothing with the others.
+        boolean shares =
+                !local
+                        && passphrase != null
+                        && context.plans()
+                                .passphrase()
+                                .map(Passphrase::reveal)
+                                .equals(Optional.of(passphrase.reveal()));
+        incremental = shares && plan.isDirectoryIncremental();
+        direct = shares && plan.keep() == 0 && plan.isOffSiteIncremental();
     }
 
-    /** Writes the archive under a temporary name. */
+    /** Writes the archive under a temporary name, or straight to the off-site target. */
     public void write() throws IOException {
         BackupManifest manifest =
                 context.source().manifest(run().id(), run().begun(), context.plans().plan());
         run().warnings(manifest.warnings());
         run().stores(manifest.databases().stream().map(Store::toString).toList());
-        ArchiveKey key = context.keys().apply(passphrase);
-        ArchiveName name = ArchiveName.parse(archive()).orElseThrow();
+        ArchiveWriter.Entries entries =
+                sink -> context.source().addEntries(manifest, name(), direct, sink);
+        if (direct) {
+            ArchiveLocation target = ArchiveLocation.offSite(this);
+            target.makeRoom();
+            target.upload(name(), passphrase, manifest, entries);
+            return;
+        }
+        ArchiveLocation here = ArchiveLocation.of(this, directory);
+        here.makeRoom();
         directory.write(
                 archive(),
-                out ->
+                out -> {
+                    if (incremental) {
+                        here.write(out, name(), passphrase, manifest, entries);
+                    } else {
                         ArchiveWriter.write(
-                                out,
-                                key,
-                                manifest,
-                                writer -> context.source().addEntries(manifest, name, writer)),
+                                out, context.keys().apply(passphrase), manifest, entries);
+                    }
+                },
                 this::progress);
     }
 
-    /** Reads the archive back as a restore would, and only then gives it its name. */
+    /**
+     * Reads the archive back, and only then gives it its name. New packs were verified as they were
+     * stored.
+     */
     public void check() throws IOException, RefusedException {
         verified(
                 () -> {
-                    read(
-                            Files.newInputStream(directory.partial(archive())),
-                            Files.size(directory.partial(archive())));
-                    directory.publish(archive());
+                    Path partial = directory.partial(archive());
+                    if (direct) {
+                        ArchiveLocation.offSite(this).requireComplete(name());
+                    } else if (incremental) {
+                        try (InputStream in = Files.newInputStream(partial)) {
+                            PackedArchives.verifyLists(in, passphrase);
+                        }
+                        directory.publish(archive());
+                        ArchiveLocation.of(this, directory).requireComplete(name());
+                    } else {
+                        enter(RunPart.Step.CHECKING, Files.size(partial));
+                        verify(
+                                new ArchiveReader(
+                                        Streams.counted(
+                                                Files.newInputStream(partial), this::advance),
+                                        passphrase));
+                        directory.publish(archive());
+                    }
                 });
     }
 
-    /** Deletes the archives in the directory that the retention does not keep. */
+    /** Deletes what the retention does not keep in the directory. */
     public void prune() throws IOException {
-        for (String name : expired(directory.list(), context.plans().plan().keep(), archive())) {
-            Files.deleteIfExists(directory.path().resolve(name));
+        if (!direct) {
+            ArchiveLocation.of(this, directory).prune(name());
+        } else if (!directory.list().isEmpty()) {
+            ArchiveLocation.of(this, directory).clear();
         }
     }
 
     /**
-     * Returns what the retention does not keep, oldest first. Scheduled and manual archives count
-     * separately.
-     *
-     * @param latest counts as the newest even if the clock was set back; without it nothing expires
+     * Copies the archive to the off-site target, if there is one. A repeated upload skips the packs
+     * that have arrived.
      */
-    private List<String> expired(List<BackupArchive> all, int keep, String latest) {
-        boolean scheduled = ArchiveName.parse(latest).orElseThrow().scheduled();
-        List<ArchiveName> alike =
-                all.stream()
-                        .map(one -> ArchiveName.parse(one.name()).orElseThrow())
-                        .filter(one -> one.scheduled() == scheduled)
-                        .sorted(
-                                Comparator.comparing(ArchiveName::created)
-                                        .thenComparing(ArchiveName::toString))
-                        .toList();
-        List<ZonedDateTime> times =
-                alike.stream().map(one -> one.created().atZone(node.wall().getZone())).toList();
-        int extra =
-                scheduled
-                        ? ExtraArchives.among(
-                                times, Schedule.of(context.plans().plan().schedule()), keep)
-                        : 0;
-        List<String> older =
-                alike.stream()
-                        .map(ArchiveName::toString)
-                        .filter(name -> !name.equals(latest))
-                        .toList();
-        return older.size() == alike.size()
-                ? List.of()
-                : older.subList(0, Math.max(0, alike.size() - keep - extra));
-    }
-
-    /** Copies the archive to the off-site target, if there is one, and reads it back. */
     public void upload() throws IOException {
-        if (!local && context.plans().plan().options().hasOffSite()) {
-            Path file = directory.path().resolve(archive());
-            try {
-                makeRoom();
-                enter(RunPart.Step.SENDING, Files.size(file));
-                context.repositories().require().put(archive(), file, this::advance);
-            } catch (IOException e) {
-                BackupException failure = BackupException.of(e);
-                throw new BackupException(
-                        Phrase.of("backup.not-uploaded", failure.phrase()), failure.next());
-            }
-        }
-    }
-
-    /** After a failure the target may be full, and its retention lowered since. */
-    private void makeRoom() {
-        if (context.plans().plan().state(node.wall().instant()) == BackupState.FAILED) {
-            try {
-                Optional<ArchiveName> newest =
-                        context.repositories().list().newest().stream()
-                                .filter(ArchiveName::scheduled)
-                                .findFirst();
-                if (newest.isPresent()) {
-                    expire(newest.get().toString());
-                }
-            } catch (IOException e) {
-                System.getLogger(ArchiveTask.class.getName())
-                        .log(
-                                System.Logger.Level.WARNING,
-                                "off-site archives cannot be expired: {0}",
-                                e.getMessage());
-            }
-        }
-    }
-
-    /** Deletes the expired archives off site, and then the log that no archive needs. */
-    public void expire() throws IOException {
-        expire(archive());
-    }
-
-    private void expire(String latest) throws IOException {
-        BackupPlan plan = context.plans().plan();
-        boolean offSite = plan.options().hasOffSite();
-        if (local || (offSite ? plan.offSiteKeep() == 0 : !plan.hasOwnDirectory())) {
+        if (local || direct || !context.plans().plan().options().hasOffSite()) {
             return;
         }
-        enterSilent(RunPart.Step.CHECKING);
-        Repository repository = context.repositories().require();
-        if (offSite) {
-            List<BackupArchive> archives =
-                    Catalog.offSite(plan.options().offSite(), context.repositories().list());
-            for (String name : expired(archives, plan.offSiteKeep(), latest)) {
-                repository.delete(List.of(name + RcloneRepository.CHECKSUM));
-                repository.delete(List.of(name));
+        try {
+            ArchiveLocation target = ArchiveLocation.offSite(this);
+            target.makeRoom();
+            if (!target.inventory().index().archives().containsKey(name())) {
+                send(target, directory.view(name()));
             }
+            target.requireComplete(name());
+        } catch (IOException e) {
+            BackupException failure = BackupException.of(e);
+            throw needsNewBackup(failure.phrase())
+                    ? failure
+                    : new BackupException(
+                            Phrase.of("backup.not-uploaded", failure.phrase()), failure.next());
         }
-        repository.delete(context.repositories().list().unneeded());
     }
 
-    /** Reads and authenticates an archive of any node. */
+    /** Returns whether an upload has failed for a reason that repeating it cannot remove. */
+    static boolean needsNewBackup(Phrase error) {
+        return Set.of("backup.pack-unusable", "backup.wrong-passphrase").contains(error.key());
+    }
+
+    private void send(ArchiveLocation target, BackupArchive source) throws IOException {
+        boolean selfContained = source.addedBytes() == null;
+        Optional<Passphrase> stored = context.plans().passphrase();
+        enter(RunPart.Step.SENDING, source.bytes());
+        if (!selfContained
+                || (stored.isPresent() && context.plans().plan().isOffSiteIncremental())) {
+            Passphrase key =
+                    stored.orElseThrow(
+                            () -> new PhrasedIOException("heard.backup-passphrase-lost"));
+            try (ArchiveReader reader = context.catalog().read(source, key, bytes -> {})) {
+                target.upload(name(), key, reader.manifest(), reader::copyTo);
+                return;
+            } catch (BackupException e) {
+                if (!selfContained || !e.isWrongPassphrase()) {
+                    throw e;
+                }
+            }
+        }
+        context.repositories().require().put(archive(), Path.of(source.path()), this::advance);
+    }
+
+    /** Deletes what the retention does not keep off site. */
+    public void expire() throws IOException {
+        if (!local && context.plans().plan().options().hasOffSite()) {
+            enterSilent(RunPart.Step.CHECKING);
+            ArchiveLocation.offSite(this).prune(name());
+        }
+    }
+
+    /** Reads and authenticates an archive of any node, or one that is only off site. */
     public void verify() throws IOException, RefusedException {
         verified(
                 () -> {
-                    BackupArchive found = context.catalog().find(archive());
-                    read(context.catalog().open(found), found.bytes());
+                    BackupArchive found = context.catalog().findAnywhere(archive());
+                    enter(RunPart.Step.CHECKING, found.bytes());
+                    verify(context.catalog().read(found, passphrase, this::advance));
                 });
     }
 
@@ -209,13 +213,15 @@ public final class ArchiveTask extends ClusterTask {
         }
     }
 
-    private void read(InputStream archive, long bytes) throws IOException {
-        enter(RunPart.Step.CHECKING, bytes);
-        try (ArchiveReader reader =
-                new ArchiveReader(Streams.counted(archive, this::advance), passphrase)) {
+    private void verify(ArchiveReader reader) throws IOException {
+        try (reader) {
             reader.verify();
             run().warnings(reader.manifest().warnings());
         }
+    }
+
+    private ArchiveName name() {
+        return ArchiveName.parse(archive()).orElseThrow();
     }
 
     private String archive() {

@@ -26,9 +26,19 @@ record BackupOptions(
         boolean pointInTime,
         List<String> exclude,
         String drill,
-        String compare) {
+        String compare,
+        StorageOptions storage) {
+    BackupOptions {
+        storage =
+                Objects.requireNonNullElse(
+                        storage,
+                        offSite.equals(OFF)
+                                ? StorageOptions.DEFAULT
+                                : StorageOptions.SELF_CONTAINED);
+    }
+
     static final String OFF = "off";
-    static final BackupOptions NONE = new BackupOptions(OFF, "", null, false, null, OFF, OFF);
+    static final BackupOptions NONE = new BackupOptions(OFF, "", null, false, null, OFF, OFF, null);
 
     private static final int MAX_CONFIG_CHARACTERS = 64 * 1024;
 
@@ -37,7 +47,13 @@ record BackupOptions(
      *
      * @param wasOff whether there was no schedule, so that no archive grows unannounced
      */
-    BackupOptions with(BackupScheduleChange change, boolean wasOff, String defaultDrill) {
+    BackupOptions with(
+            BackupScheduleChange change, boolean wasOff, String defaultDrill, int formerKeep) {
+        // Giving up the local copy must not change what is kept off site.
+        Integer kept =
+                offSiteKeep == null && Objects.equals(change.keep(), 0)
+                        ? Integer.valueOf(formerKeep)
+                        : offSiteKeep;
         String target = Objects.requireNonNullElse(change.offSite(), offSite).strip();
         boolean logs = Objects.requireNonNullElse(change.pointInTime(), pointInTime);
         List<String> left = change.exclude() != null ? change.exclude() : exclude;
@@ -46,14 +62,15 @@ record BackupOptions(
                 target.isEmpty() || target.equals(OFF)
                         ? ""
                         : Objects.requireNonNullElse(change.rcloneConfig(), rcloneConfig),
-                change.offSiteKeep() != null ? change.offSiteKeep() : offSiteKeep,
+                change.offSiteKeep() != null ? change.offSiteKeep() : kept,
                 logs,
                 left == null && (wasOff || logs || !target.equals(OFF)) ? List.of() : left,
                 plain(change.drill(), defaultDrill),
-                plain(change.compare(), compare));
+                plain(change.compare(), compare),
+                storage.with(change.storage()));
     }
 
-    private static String plain(String typed, String stored) {
+    static String plain(String typed, String stored) {
         return Lookalikes.plain(Objects.requireNonNullElse(typed, stored)).strip();
     }
 
@@ -62,7 +79,7 @@ record BackupOptions(
     }
 
     List<Problem> problems() {
-        List<Problem> problems = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>(storage.problems());
         Map.of("drill", drill, "compare", compare)
                 .forEach(
                         (field, times) ->
@@ -88,12 +105,9 @@ record BackupOptions(
                             Phrase.of(rcloneConfig.isEmpty() ? "missing" : "backup.out-of-range"),
                             Phrase.of("backup.give-rclone-config")));
         }
-        if (offSiteKeep != null && (offSiteKeep < 0 || offSiteKeep > BackupPlan.MAX_KEEP)) {
-            problems.add(
-                    new Problem(
-                            "offSiteKeep",
-                            Phrase.of("backup.out-of-range"),
-                            Phrase.of("write-number", 0, BackupPlan.MAX_KEEP)));
+        if (offSiteKeep != null) {
+            StorageOptions.range("offSiteKeep", offSiteKeep, BackupPlan.MAX_KEEP)
+                    .ifPresent(problems::add);
         }
         return problems;
     }

@@ -145,7 +145,26 @@ record BackupPlan(
 
     /** Returns how many scheduled archives the off-site target keeps; 0 for all. */
     int offSiteKeep() {
-        return Objects.requireNonNullElse(options.offSiteKeep(), keep);
+        return options.hasOffSite() && options.storage().expiry().isPresent()
+                ? 0
+                : Objects.requireNonNullElse(options.offSiteKeep(), keep);
+    }
+
+    /**
+     * A site that deletes old files at an unknown age would delete packs that new archives need.
+     */
+    boolean isOffSiteIncremental() {
+        StorageOptions storage = options.storage();
+        return options.hasOffSite()
+                && (storage.incremental().equals(StorageOptions.ON)
+                        || storage.incremental().equals(StorageOptions.AUTO)
+                                && (offSiteKeep() > 0 || storage.expiry().isPresent()));
+    }
+
+    /** Sites copy single archives out of a directory that they have chosen. */
+    boolean isDirectoryIncremental() {
+        return options.storage().incremental().equals(StorageOptions.ON)
+                || isOffSiteIncremental() && !hasOwnDirectory();
     }
 
     /** Returns why a backup leaves a store out on purpose. */
@@ -181,7 +200,7 @@ record BackupPlan(
                 lastFailure,
                 change.directory() == null ? setup : chosen,
                 generation,
-                options.with(change, times().isOff(), defaultDrill(normal)),
+                options.with(change, times().isOff(), defaultDrill(normal), keep),
                 lastDrill);
     }
 
@@ -200,7 +219,8 @@ record BackupPlan(
     BackupPlan withRcloneConfig(String encrypted) {
         return with(
                 new BackupScheduleChange(
-                        null, null, null, null, null, encrypted, null, null, null, null, null),
+                        null, null, null, null, null, encrypted, null, null, null, null, null,
+                        null),
                 setup,
                 settledUntil);
     }
@@ -215,7 +235,9 @@ record BackupPlan(
         if (problems.isEmpty() && !times().isOff() && passphrase.isEmpty()) {
             problems.add(noPassphrase());
         }
-        if (keep < 1 || keep > MAX_KEEP) {
+        if (keep == 0 && !isOffSiteIncremental()) {
+            problems.add(new Problem("keep", Phrase.of("is", keep), Phrase.of("backup.keep-one")));
+        } else if (keep < 0 || keep > MAX_KEEP) {
             problems.add(
                     new Problem(
                             "keep",
@@ -267,7 +289,8 @@ record BackupPlan(
                 options.pointInTime(),
                 Objects.requireNonNullElse(options.exclude(), List.of()),
                 options.drill(),
-                options.compare());
+                options.compare(),
+                options.storage().view());
     }
 
     BackupState state(Instant now) {

@@ -4,6 +4,7 @@ import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.run.Run;
 import io.understudy.core.config.group.InstanceConfiguration;
+import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.core.view.TasksView.TaskKind;
@@ -138,13 +139,16 @@ final class BackupTasks {
                         .allMatch(peer -> node.node().name().compareTo(peer.getKey()) < 0);
     }
 
+    private List<DatabaseLog.State> logs() {
+        return new Stores(node)
+                .all().stream()
+                        .flatMap(store -> states.log(store).stream())
+                        .filter(log -> log.marker() != null)
+                        .toList();
+    }
+
     private ScheduledTask backup(BackupPlan plan) {
-        List<DatabaseLog.State> logs =
-                new Stores(node)
-                        .all().stream()
-                                .flatMap(store -> states.log(store).stream())
-                                .filter(log -> log.marker() != null)
-                                .toList();
+        List<DatabaseLog.State> logs = logs();
         boolean forLog =
                 logs.stream()
                         .filter(DatabaseLog.State::needsBase)
@@ -195,8 +199,13 @@ final class BackupTasks {
     }
 
     private ScheduledTask upload(BackupPlan plan, RunSummary failed) {
+        // A new backup reuses the packs that the failed one has stored.
+        boolean again =
+                failed.scheduled()
+                        && !Schedule.of(plan.schedule()).isOff()
+                        && (plan.keep() == 0 || ArchiveTask.needsNewBackup(failed.error()));
         // A corrected target is tried at once.
-        String attempt = failed.archive() + plan.options();
+        String attempt = (again ? plan.lastSuccess() : failed.archive()) + " " + plan.options();
         Duration wait =
                 attempt.equals(uploaded)
                         ? UPLOAD_AGAIN.minusNanos(nanos() - uploadedAt)
@@ -207,7 +216,9 @@ final class BackupTasks {
                 Optional.of(failed),
                 (due, waited) -> {
                     archiveIsHere = context.catalog().isHere(failed.archive());
-                    if (archiveIsHere) {
+                    if (again) {
+                        backUp(logs(), waited);
+                    } else if (archiveIsHere) {
                         jobs.upload(failed);
                     }
                     uploaded = attempt;

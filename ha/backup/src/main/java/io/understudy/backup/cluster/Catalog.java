@@ -1,10 +1,16 @@
 package io.understudy.backup.cluster;
 
+import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.catalog.SetCatalog;
+import io.understudy.backup.pack.ArchiveSize;
+import io.understudy.backup.pack.Inventory;
+import io.understudy.backup.pack.PackedArchives;
 import io.understudy.backup.repository.ArchiveName;
-import io.understudy.backup.repository.RepositoryIndex;
+import io.understudy.backup.repository.DirectoryRepository;
+import io.understudy.backup.repository.FileSource;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
@@ -18,6 +24,7 @@ import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -26,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -33,6 +41,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 
 /**
  * Finds the archives on the nodes and off site, and the backup sets. Names are looked up, never
@@ -45,6 +54,8 @@ final class Catalog implements AutoCloseable {
             PeerEndpoint.stream("/cluster-backup/read", String.class);
     private static final PeerEndpoint<String, Void> DELETE =
             PeerEndpoint.nodeCall("/cluster-backup/delete", String.class, Void.class);
+    private static final PeerEndpoint<WantedPack, InputStream> PACK =
+            PeerEndpoint.stream("/cluster-backup/pack", WantedPack.class);
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(6);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(4);
@@ -53,11 +64,20 @@ final class Catalog implements AutoCloseable {
     private final Peers peers;
     private final BackupPlanRepository plans;
     private final SetCatalog sets;
+    private final Repositories repositories;
 
     /** A share that hangs blocks this thread only. */
     private final ExecutorService disk = Threads.shrinking("understudy-backup-list", 1, 16);
 
-    Catalog(NodeAccess node, BackupPlanRepository plans, SetCatalog sets) {
+    /** On the wire. The answer is empty if the pack is missing. */
+    record WantedPack(String archive, String pack) {}
+
+    Catalog(
+            NodeAccess node,
+            BackupPlanRepository plans,
+            Repositories repositories,
+            SetCatalog sets) {
+        this.repositories = repositories;
         this.sets = sets;
         this.node = node;
         this.peers = new Peers(node);
@@ -65,6 +85,7 @@ final class Catalog implements AutoCloseable {
         PeerServer server = node.server();
         server.handle(LIST, request -> new BackupArchives(own(), List.of(), null));
         server.handleStream(READ, (request, out) -> Files.copy(ownFile(request.body()), out));
+        server.handleStream(PACK, (request, out) -> sendPack(request.body(), out));
         server.handle(
                 DELETE,
                 request -> {
@@ -81,21 +102,82 @@ final class Catalog implements AutoCloseable {
                 .orElseThrow(() -> new NoSuchFileException(name));
     }
 
-    static List<BackupArchive> offSite(String remote, RepositoryIndex index) {
-        String prefix = remote.matches(".*[:/]") ? remote : remote + "/";
-        return index.newest().stream()
-                .map(one -> view(one, one.node(), prefix + one, index.archives().get(one)))
+    private void sendPack(WantedPack wanted, OutputStream out) throws IOException {
+        if (PackedArchives.isPack(wanted.pack(), repositories.prefix())) {
+            Path file = ownFile(wanted.archive()).resolveSibling(wanted.pack());
+            if (Files.exists(file)) {
+                Files.copy(file, out);
+            }
+        }
+    }
+
+    private FileSource packsOnPeer(BackupArchive archive) {
+        return (names, into, progress) -> {
+            for (String name : names) {
+                try (InputStream in =
+                        node.client()
+                                .open(
+                                        NodeName.of(archive.node()),
+                                        PACK,
+                                        new WantedPack(archive.name(), name),
+                                        READ_TIMEOUT)) {
+                    Files.createDirectories(into.resolve(name).getParent());
+                    Files.copy(in, into.resolve(name));
+                }
+                progress.accept(0);
+            }
+            return into;
+        };
+    }
+
+    /** Returns the archives at the off-site target, as last listed. */
+    private List<BackupArchive> offSite() {
+        BackupOptions options = plans.plan().options();
+        Inventory inventory = options.hasOffSite() ? repositories.inventory() : Inventory.EMPTY;
+        String prefix =
+                options.offSite().matches(".*[:/]") ? options.offSite() : options.offSite() + "/";
+        return inventory.index().newest().stream()
+                .map(
+                        one ->
+                                view(
+                                        one,
+                                        one.node(),
+                                        prefix + one,
+                                        inventory.index().archives().get(one),
+                                        inventory.size(one)))
+                .map(this::withDamage)
                 .toList();
     }
 
-    static BackupArchive view(ArchiveName name, String node, String path, long bytes) {
+    static BackupArchive view(
+            ArchiveName name,
+            String node,
+            String path,
+            long fileBytes,
+            Optional<ArchiveSize> packs) {
         return new BackupArchive(
                 name.toString(),
                 node,
                 path,
-                bytes,
+                fileBytes + packs.map(ArchiveSize::totalBytes).orElse(0L),
                 RunSummary.seconds(name.created()),
-                name.scheduled());
+                name.scheduled(),
+                packs.map(size -> fileBytes + size.addedBytes()).orElse(null),
+                null);
+    }
+
+    private BackupArchive withDamage(BackupArchive one) {
+        return new BackupArchive(
+                one.name(),
+                one.node(),
+                one.path(),
+                one.bytes(),
+                one.created(),
+                one.scheduled(),
+                one.addedBytes(),
+                ArchiveName.parse(one.name())
+                        .map(repositories.inventory().damaged()::get)
+                        .orElse(null));
     }
 
     /**
@@ -130,7 +212,9 @@ final class Catalog implements AutoCloseable {
         if (plan.hasOwnDirectory()) {
             archives.addAll(new ArchiveDirectory(node, plan.local()).list());
         }
-        return archives;
+        return plan.options().hasOffSite()
+                ? archives
+                : archives.stream().map(this::withDamage).toList();
     }
 
     /** Returns whether the schedule's directory of this node has an archive. */
@@ -158,7 +242,7 @@ final class Catalog implements AutoCloseable {
     }
 
     /** An archive on a share is listed once. */
-    BackupArchives list(List<BackupArchive> offSite) {
+    BackupArchives list() {
         Map<String, BackupArchive> archives = new TreeMap<>(Comparator.reverseOrder());
         List<String> unreachable = new ArrayList<>();
         List<NodeName> nodes = new ArrayList<>(List.of(node.node().name()));
@@ -170,7 +254,7 @@ final class Catalog implements AutoCloseable {
                 unreachable.add(name.value());
             }
         }
-        return new BackupArchives(List.copyOf(archives.values()), unreachable, offSite);
+        return new BackupArchives(List.copyOf(archives.values()), unreachable, offSite());
     }
 
     private List<BackupArchive> list(NodeName name) throws IOException {
@@ -183,11 +267,7 @@ final class Catalog implements AutoCloseable {
         return attempt(() -> new ArchiveDirectory(node, plans.plan().local()).list()).stream()
                 .filter(archive -> archive.name().equals(name))
                 .findFirst()
-                .or(
-                        () ->
-                                list(List.of()).archives().stream()
-                                        .filter(a -> a.name().equals(name))
-                                        .findFirst())
+                .or(() -> list().archives().stream().filter(a -> a.name().equals(name)).findFirst())
                 .orElseThrow(
                         () ->
                                 new RefusedException(
@@ -196,7 +276,44 @@ final class Catalog implements AutoCloseable {
                                         Phrase.of("backup.see-list")));
     }
 
+    /** As {@link #find}, and also finds an archive that is only off site. */
+    BackupArchive findAnywhere(String name) throws RefusedException {
+        try {
+            return find(name);
+        } catch (RefusedException notOnANode) {
+            return offSite().stream()
+                    .filter(one -> one.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> notOnANode);
+        }
+    }
+
+    /** Opens an archive with its packs. */
+    ArchiveReader read(BackupArchive archive, Passphrase passphrase, LongConsumer progress)
+            throws IOException {
+        PackedArchives archives;
+        if (isOffSite(archive)) {
+            archives = repositories.archives(repositories.require(), progress);
+        } else if (archive.node().equals(node.node().name().value())) {
+            archives =
+                    repositories.archives(
+                            new DirectoryRepository(Path.of(archive.path()).getParent()), progress);
+        } else {
+            archives =
+                    new PackedArchives(
+                            packsOnPeer(archive), repositories.scratch(), progress, pack -> {});
+        }
+        return archives.open(open(archive), passphrase);
+    }
+
+    private static boolean isOffSite(BackupArchive archive) {
+        return !archive.path().startsWith("/");
+    }
+
     InputStream open(BackupArchive archive) throws IOException {
+        if (isOffSite(archive)) {
+            return repositories.require().open(archive.name());
+        }
         NodeName holder = NodeName.of(archive.node());
         return holder.equals(node.node().name())
                 ? Files.newInputStream(Path.of(archive.path()))

@@ -7,7 +7,8 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.catalog.SetCatalog;
-import io.understudy.backup.repository.RestorePoint;
+import io.understudy.backup.pack.SelfContainedCopy;
+import io.understudy.backup.repository.RestoreTime;
 import io.understudy.backup.run.JobPlatform;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.set.SetId;
@@ -30,8 +31,11 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.PeriodicTask;
+import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,6 +71,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     private final ContentChecks checks;
     private final PeerStates states;
     private final RecoveryRequests requests;
+    private final Function<Passphrase, ArchiveKey> keys;
 
     private final PeriodicTask holding;
     private final PeriodicTask upkeep;
@@ -85,10 +90,11 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
             SetCatalog sets,
             Function<Passphrase, ArchiveKey> keys) {
         this.node = node;
+        this.keys = keys;
         plans = new BackupPlanRepository(node);
         repositories = new Repositories(node, plans);
         logs = new LogShipper(node, plans, repositories, keys);
-        catalog = new Catalog(node, plans, sets);
+        catalog = new Catalog(node, plans, repositories, sets);
         ArchiveSource source =
                 new ArchiveSource(node, new StoreSource(node, logs), nodeFile, secretFile);
         ClusterTask.Context context =
@@ -149,7 +155,12 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         PlanFaults planned =
                 new PlanFaults(
                         plans.plan(), node.wall().instant(), jobs.running(Locale.ROOT).isPresent());
-        return Stream.of(planned.find(), logs.faults(), checks.faults(), damagedPages())
+        return Stream.of(
+                        planned.find(),
+                        repositories.faults(),
+                        logs.faults(),
+                        checks.faults(),
+                        damagedPages())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -226,17 +237,27 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                         now(),
                         jobs.running(locale).orElse(null),
                         coverage.stores(),
-                        coverage.problems(repositories.problem()),
+                        coverage.problems(
+                                repositories
+                                        .problem()
+                                        .or(
+                                                () ->
+                                                        repositories.faults().stream()
+                                                                .findFirst()
+                                                                .map(
+                                                                        fault ->
+                                                                                new Failure(
+                                                                                                fault
+                                                                                                        .what(),
+                                                                                                fault
+                                                                                                        .next())
+                                                                                        .whole()))),
                         locale);
     }
 
     @Override
     public BackupArchives archives() {
-        BackupOptions options = plans.plan().options();
-        return catalog.list(
-                options.hasOffSite()
-                        ? Catalog.offSite(options.offSite(), repositories.index())
-                        : List.of());
+        return catalog.list();
     }
 
     @Override
@@ -250,7 +271,8 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     @Override
     public BackupRun verify(String archive, String passphrase, String by)
             throws RefusedException, InvalidConfigurationException {
-        return jobs.verify(catalog.find(archive), passphrase(passphrase), by).view(Locale.ROOT);
+        return jobs.verify(catalog.findAnywhere(archive), passphrase(passphrase), by)
+                .view(Locale.ROOT);
     }
 
     @Override
@@ -259,7 +281,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
             throws RefusedException, InvalidConfigurationException {
         Optional<Instant> until;
         try {
-            until = time == null ? Optional.empty() : RestorePoint.time(time);
+            until = time == null ? Optional.empty() : RestoreTime.parse(time, now());
         } catch (BackupException e) {
             throw new RefusedException(ErrorCode.MALFORMED_REQUEST, e.phrase(), e.next());
         }
@@ -405,8 +427,33 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
 
     @Override
     public Download download(String name) throws RefusedException {
-        BackupArchive archive = catalog.find(name);
-        return new Download(archive, Catalog.attempt(() -> catalog.open(archive)));
+        BackupArchive archive = catalog.findAnywhere(name);
+        return new Download(
+                archive,
+                Catalog.attempt(
+                        () ->
+                                archive.addedBytes() == null
+                                        ? catalog.open(archive)
+                                        : selfContained(archive)));
+    }
+
+    private InputStream selfContained(BackupArchive archive) throws IOException {
+        if (archive.damagedFile() != null) {
+            throw BackupException.packUnusable(archive.damagedFile());
+        }
+        Passphrase passphrase =
+                plans.passphrase()
+                        .orElseThrow(() -> new PhrasedIOException("heard.backup-passphrase-lost"));
+        try {
+            return new SelfContainedCopy(
+                    catalog.read(archive, passphrase, bytes -> {}), keys.apply(passphrase));
+        } catch (BackupException e) {
+            throw e.isWrongPassphrase()
+                    ? new BackupException(
+                            Phrase.of("backup.earlier-passphrase", archive.name()),
+                            Phrase.of("backup.copy-with-packs"))
+                    : e;
+        }
     }
 
     @Override
@@ -441,7 +488,8 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                         change.pointInTime(),
                         excluded(change.exclude()),
                         change.drill(),
-                        change.compare());
+                        change.compare(),
+                        change.storage());
         Instant now = node.wall().instant();
         BackupPlan wanted = plans.plan().with(encrypted, null, now);
         requireNone(wanted.problems());
@@ -465,7 +513,8 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                             encrypted.pointInTime(),
                             encrypted.exclude(),
                             encrypted.drill(),
-                            encrypted.compare());
+                            encrypted.compare(),
+                            encrypted.storage());
         }
         plans.change(encrypted, setup, now, by);
         rememberDirectory(plans.plan());

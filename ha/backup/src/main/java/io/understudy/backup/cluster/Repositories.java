@@ -1,6 +1,10 @@
 package io.understudy.backup.cluster;
 
 import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.pack.Inventory;
+import io.understudy.backup.pack.PackedArchives;
+import io.understudy.backup.pack.Scrub;
+import io.understudy.backup.repository.Bandwidth;
 import io.understudy.backup.repository.DirectoryRepository;
 import io.understudy.backup.repository.LogPiece;
 import io.understudy.backup.repository.RcloneRepository;
@@ -9,6 +13,8 @@ import io.understudy.backup.repository.RepositoryIndex;
 import io.understudy.backup.repository.SftpHostKeys;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.trouble.Trouble;
+import io.understudy.core.alarm.Fault;
+import io.understudy.core.alarm.Severity;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.os.files.PrivateFiles;
@@ -30,6 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 
 /** Opens the repository of a plan, tests it for both nodes, and remembers what it holds. */
 final class Repositories implements AutoCloseable {
@@ -47,6 +54,7 @@ final class Repositories implements AutoCloseable {
     private RcloneRepository remote;
     private BackupOptions remoteOptions = BackupOptions.NONE;
     private volatile RepositoryIndex index = RepositoryIndex.EMPTY;
+    private volatile Inventory inventory = Inventory.EMPTY;
     private volatile Optional<Phrase> problem = Optional.empty();
     private Object listedFor = "";
     private long listedAt;
@@ -109,7 +117,8 @@ final class Repositories implements AutoCloseable {
             remote.configure(configuration(options));
         }
         remoteOptions = options;
-        return Optional.of(remote);
+        return Optional.of(
+                remote.limitedTo(Bandwidth.parse(options.storage().bandwidth()).orElseThrow()));
     }
 
     /** As {@link #open}; throws without one, or if a directory's share is gone. */
@@ -220,7 +229,54 @@ final class Repositories implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns what opens the archives of a repository, and marks the damage that reading them
+     * finds.
+     */
+    PackedArchives archives(Repository repository, LongConsumer progress) {
+        return new PackedArchives(
+                repository,
+                scratch(),
+                progress,
+                pack -> {
+                    try {
+                        new Scrub(repository, prefix(), scratch(), progress).mark(pack);
+                    } catch (IOException e) {
+                        System.getLogger(Repositories.class.getName())
+                                .log(
+                                        System.Logger.Level.WARNING,
+                                        "{0} cannot be marked as damaged: {1}",
+                                        pack,
+                                        e.getMessage());
+                    }
+                });
+    }
+
+    /** Returns a fault while the newest archive cannot be restored. */
+    List<Fault> faults() {
+        Inventory known = inventory;
+        BackupPlan plan = plans.plan();
+        return known.index().newest().stream()
+                .limit(1)
+                .filter(known.damaged()::containsKey)
+                .map(
+                        archive ->
+                                Fault.of(
+                                        "CLUSTER_BACKUP_DAMAGED",
+                                        Severity.WARNING,
+                                        plan.options().hasOffSite()
+                                                ? plan.options().offSite()
+                                                : plan.directory(),
+                                        known.damaged().get(archive)))
+                .toList();
+    }
+
     /** Returns this cluster's part of the repository, as last listed. */
+    Inventory inventory() {
+        return inventory;
+    }
+
+    /** Returns what can be restored of it, with the log that was uploaded since. */
     RepositoryIndex index() {
         return index;
     }
@@ -231,9 +287,21 @@ final class Repositories implements AutoCloseable {
     }
 
     /** Lists this cluster's part of the repository. */
-    RepositoryIndex list() throws IOException {
+    Inventory list() throws IOException {
         try {
-            RepositoryIndex found = require().index().only(prefix());
+            Inventory all = inventory.refreshed(require(), prefix());
+            BackupOptions options = plans.plan().options();
+            // Targets round the age of a file to days.
+            Inventory found =
+                    options.storage()
+                            .expiry()
+                            .filter(any -> options.hasOffSite())
+                            .map(
+                                    age ->
+                                            all.withoutExpired(
+                                                    node.wall().instant().minus(age.minusDays(1))))
+                            .orElse(all);
+            inventory = found;
             problem = Optional.empty();
             return found;
         } catch (IOException e) {
@@ -253,7 +321,10 @@ final class Repositories implements AutoCloseable {
                 plan.options().pointInTime()
                         ? node.wall().instant().minus(LocalLogCopy.MAX_AGE)
                         : Instant.MAX);
-        if (!plan.options().hasOffSite() && !plan.options().pointInTime()) {
+        if (!plan.options().hasOffSite()
+                && !plan.options().pointInTime()
+                && !(plan.hasOwnDirectory() && plan.isDirectoryIncremental())) {
+            inventory = Inventory.EMPTY;
             index = RepositoryIndex.EMPTY;
             problem = Optional.empty();
             return;
@@ -265,7 +336,7 @@ final class Repositories implements AutoCloseable {
             listedFor = now;
             listedAt = node.nanos().getAsLong();
             try {
-                index = list();
+                index = list().restorable();
             } catch (IOException e) {
                 System.getLogger(Repositories.class.getName())
                         .log(System.Logger.Level.DEBUG, "the status shows it", e);

@@ -5,7 +5,9 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.catalog.SetCatalog;
+import io.understudy.backup.pack.ArchiveSize;
 import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.Bandwidth;
 import io.understudy.backup.repository.LogPiece;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
@@ -19,7 +21,6 @@ import io.understudy.backup.set.SetId;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.node.face.RefusedException;
-import io.understudy.os.io.Streams;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The steps that restore databases beside the live ones: one to look at, or all for a drill. */
 public final class RestoreTask extends ClusterTask {
@@ -90,10 +92,13 @@ public final class RestoreTask extends ClusterTask {
         }
         Map<String, BackupArchive> onNodes = new HashMap<>();
         context.catalog()
-                .list(List.of())
+                .list()
                 .archives()
                 .forEach(archive -> onNodes.put(archive.name(), archive));
-        Optional<Repository> repository = context.repositories().open();
+        Optional<Repository> repository =
+                context.repositories()
+                        .open()
+                        .map(one -> isDrill() ? one : one.limitedTo(Bandwidth.UNLIMITED));
         RepositoryIndex index;
         try {
             index = index(repository, onNodes);
@@ -108,22 +113,50 @@ public final class RestoreTask extends ClusterTask {
         enter(
                 RunPart.Step.LOADING,
                 index.archives().get(point.archive())
+                        + context.repositories()
+                                .inventory()
+                                .size(point.archive())
+                                .filter(any -> isDrill() || !onNodes.containsKey(name))
+                                .map(ArchiveSize::totalBytes)
+                                .orElse(0L)
                         + point.logs().values().stream()
                                 .flatMap(List::stream)
                                 .mapToLong(LogPiece::bytes)
                                 .sum());
         // A drill proves the copy that outlives the nodes.
         boolean near = onNodes.containsKey(name) && (!isDrill() || repository.isEmpty());
-        InputStream source =
-                near
-                        ? context.catalog().open(onNodes.get(name))
-                        : repository.orElseThrow().open(name);
-        try (ArchiveReader reader =
-                new ArchiveReader(Streams.counted(source, this::advance), passphrase)) {
-            unpack(reader, repository.map(one -> new SavedLog(one, point, passphrase)));
+        Optional<SavedLog> logs = repository.map(one -> new SavedLog(one, point, passphrase));
+        if (!near || !unpackFromNode(onNodes.get(name), logs)) {
+            Repository source = repository.orElseThrow();
+            try (ArchiveReader reader =
+                    context.repositories()
+                            .archives(source, this::advance)
+                            .open(source.open(name), passphrase)) {
+                unpack(reader, logs);
+            }
         }
         for (RestoredDatabase database : databases.values()) {
             database.fetchLog(this::advance);
+        }
+    }
+
+    /** Returns false if the node's copy is damaged, and the off-site target has another. */
+    private boolean unpackFromNode(BackupArchive archive, Optional<SavedLog> logs)
+            throws IOException, RefusedException {
+        try (ArchiveReader reader = context.catalog().read(archive, passphrase, this::advance)) {
+            unpack(reader, logs);
+            return true;
+        } catch (BackupException e) {
+            if (e.isDamage()
+                    && context.plans().plan().options().hasOffSite()
+                    && context.repositories()
+                            .list()
+                            .restorable()
+                            .archives()
+                            .containsKey(point.archive())) {
+                return false;
+            }
+            throw e;
         }
     }
 
@@ -161,6 +194,18 @@ public final class RestoreTask extends ClusterTask {
     }
 
     private RestorePoint choose(RepositoryIndex index) throws BackupException {
+        Set<ArchiveName> damaged = context.repositories().inventory().damaged().keySet();
+        if (order.until() != null && order.archive() == null && !damaged.isEmpty()) {
+            try {
+                return RestorePoint.choose(
+                        index,
+                        archive -> !damaged.contains(archive),
+                        this::isWanted,
+                        Optional.of(order.until()));
+            } catch (BackupException noIntactArchive) {
+                // The damage may be in another database, or only in the off-site copy.
+            }
+        }
         return RestorePoint.choose(
                 index,
                 archive -> order.archive() == null || archive.toString().equals(order.archive()),
@@ -192,7 +237,7 @@ public final class RestoreTask extends ClusterTask {
         RepositoryIndex stored =
                 repository.isEmpty() || named
                         ? RepositoryIndex.EMPTY
-                        : context.repositories().list();
+                        : context.repositories().list().index();
         return isDrill() && repository.isPresent() ? stored : withArchives(stored, onNodes);
     }
 
@@ -206,6 +251,7 @@ public final class RestoreTask extends ClusterTask {
         return new RepositoryIndex(
                 archives,
                 order.archive() != null && order.until() == null ? List.of() : stored.pieces(),
+                Map.of(),
                 Map.of());
     }
 

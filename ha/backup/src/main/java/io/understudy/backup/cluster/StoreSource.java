@@ -29,6 +29,8 @@ import java.util.Optional;
 final class StoreSource {
     private static final PeerEndpoint<Wanted, InputStream> DATABASE =
             PeerEndpoint.stream("/cluster-backup/database", Wanted.class);
+    private static final PeerEndpoint<Wanted, InputStream> DATABASE_SLOWLY =
+            PeerEndpoint.stream("/cluster-backup/database-slowly", Wanted.class);
     private static final PeerEndpoint<Store, String[]> UNCOPIED =
             PeerEndpoint.nodeCall("/cluster-backup/uncopied", Store.class, String[].class);
 
@@ -36,6 +38,9 @@ final class StoreSource {
 
     /** A base backup begins with a checkpoint, during which nothing is sent. */
     private static final Duration DATABASE_TIMEOUT = Duration.ofMinutes(3);
+
+    /** A backup without a local copy pauses while its packs are uploaded, at 1 Mbit/s or more. */
+    static final Duration UPLOAD_PAUSE = Duration.ofMinutes(45);
 
     private final NodeAccess node;
     private final Stores stores;
@@ -53,6 +58,11 @@ final class StoreSource {
         this.stores = new Stores(node);
         this.logs = logs;
         node.server().handleStream(DATABASE, (request, out) -> copyHere(request.body(), out));
+        node.server()
+                .handleSlowStream(
+                        DATABASE_SLOWLY,
+                        UPLOAD_PAUSE,
+                        (request, out) -> copyHere(request.body(), out));
         node.server()
                 .handle(UNCOPIED, request -> uncopiedHere(request.body()).toArray(String[]::new));
     }
@@ -87,7 +97,8 @@ final class StoreSource {
                 .orElseThrow(() -> Stores.notServed(store));
     }
 
-    void copy(Store store, ArchiveName archive, OutputStream out) throws IOException {
+    void copy(Store store, ArchiveName archive, boolean slowly, OutputStream out)
+            throws IOException {
         Wanted wanted =
                 new Wanted(
                         store.instance(),
@@ -98,7 +109,13 @@ final class StoreSource {
             copyHere(wanted, out);
             return;
         }
-        try (InputStream in = node.client().open(active, DATABASE, wanted, DATABASE_TIMEOUT)) {
+        try (InputStream in =
+                node.client()
+                        .open(
+                                active,
+                                slowly ? DATABASE_SLOWLY : DATABASE,
+                                wanted,
+                                DATABASE_TIMEOUT)) {
             in.transferTo(out);
         } catch (IOException e) {
             throw notCopied(store, e);

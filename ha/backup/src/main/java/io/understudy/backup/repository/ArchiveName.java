@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * @param prefix names the cluster and its generation, and ends with a hyphen
  */
 public record ArchiveName(String prefix, Instant created, String node, boolean scheduled) {
-    static final String TIME = "([0-9]{8}T[0-9]{6}\\.[0-9]{3}Z)";
-    static final DateTimeFormatter STAMP =
+    public static final String TIME = "([0-9]{8}T[0-9]{6}\\.[0-9]{3}Z)";
+    public static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
@@ -42,7 +42,7 @@ public record ArchiveName(String prefix, Instant created, String node, boolean s
                 : Optional.empty();
     }
 
-    static Optional<Instant> time(String stamp) {
+    public static Optional<Instant> time(String stamp) {
         try {
             return Optional.of(STAMP.parse(stamp, Instant::from));
         } catch (DateTimeParseException notOurs) {

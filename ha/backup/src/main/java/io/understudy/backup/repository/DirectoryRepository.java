@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -30,8 +31,10 @@ public record DirectoryRepository(Path root) implements Repository {
         Map<String, Long> files = new HashMap<>();
         for (Path top : DurableFile.list(root)) {
             // Other directories may be somebody else's, and large.
-            boolean logs = top.getFileName().toString().endsWith(LogPiece.DIRECTORY);
-            try (Stream<Path> all = logs ? Files.walk(top, DEPTH) : Stream.of(top)) {
+            boolean ours =
+                    top.toString().endsWith(LogPiece.DIRECTORY)
+                            || top.toString().endsWith("-" + RepositoryIndex.PACKS);
+            try (Stream<Path> all = ours ? Files.walk(top, DEPTH) : Stream.of(top)) {
                 all.filter(Files::isRegularFile)
                         .limit(MAX_FILES)
                         .forEach(
@@ -54,6 +57,11 @@ public record DirectoryRepository(Path root) implements Repository {
     @Override
     public InputStream open(String name) throws IOException {
         return Files.newInputStream(root.resolve(name));
+    }
+
+    @Override
+    public Path fetch(List<String> names, Path into, LongConsumer progress) {
+        return root;
     }
 
     @Override

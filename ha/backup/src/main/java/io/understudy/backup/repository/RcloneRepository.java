@@ -15,6 +15,7 @@ import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +28,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An off-site target, reached through the host's rclone. Nothing is renamed or overwritten there,
@@ -61,14 +65,17 @@ public final class RcloneRepository implements Repository, AutoCloseable {
     private static final Duration LONG = Duration.ofHours(48);
     private static final int DIRECTORY_NOT_FOUND = 3;
     private static final int BATCH = 32;
+    private static final int DOWNLOAD_ATTEMPTS = 30;
+    private static final Duration DOWNLOAD_PAUSE = Duration.ofSeconds(10);
     private static final int SHOWN_CHARACTERS = 400;
 
     private final String remote;
     private final AtomicReference<String> configuration;
     private volatile BiConsumer<String, String> listener = (before, after) -> {};
-    private volatile boolean reached;
+    private final AtomicBoolean reached;
+    private final Bandwidth bandwidth;
     private final Path scratch;
-    private final Spawner spawner = new Spawner();
+    private final Spawner spawner;
 
     /**
      * @param configuration the text of rclone's configuration file
@@ -78,6 +85,25 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         this.remote = remote;
         this.configuration = new AtomicReference<>(configuration);
         this.scratch = scratch;
+        reached = new AtomicBoolean();
+        spawner = new Spawner();
+        bandwidth = Bandwidth.UNLIMITED;
+    }
+
+    private RcloneRepository(RcloneRepository shared, Bandwidth bandwidth) {
+        remote = shared.remote;
+        configuration = shared.configuration;
+        listener = shared.listener;
+        scratch = shared.scratch;
+        reached = shared.reached;
+        spawner = shared.spawner;
+        this.bandwidth = bandwidth;
+    }
+
+    /** The result shares this one's configuration, and is closed with it. */
+    @Override
+    public Repository limitedTo(Bandwidth limit) {
+        return new RcloneRepository(this, limit);
     }
 
     /**
@@ -90,7 +116,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
     /** Uses another configuration for the commands that start from now on. */
     public void configure(String text) {
         configuration.set(text);
-        reached = false;
+        reached.set(false);
     }
 
     /** Names what stores such a change; it gets the text before and after, and must not block. */
@@ -125,8 +151,13 @@ public final class RcloneRepository implements Repository, AutoCloseable {
             return Files.writeString(files.file(name), text);
         }
 
+        /** Returns the option that limits a command to some files. */
+        String only(Collection<String> names) throws IOException {
+            return "--files-from-raw=" + write("names", String.join("\n", names));
+        }
+
         private Path writeConfiguration() throws IOException {
-            if (!reached) {
+            if (!reached.get()) {
                 String unpinned = configuration();
                 update(
                         unpinned,
@@ -169,6 +200,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                         new ArrayList<>(
                                 List.of(program.toString(), "--config=" + writeConfiguration()));
                 command.addAll(LIMITS);
+                command.add("--bwlimit=" + bandwidth.timetable());
                 command.addAll(List.of(arguments));
                 Map<String, String> environment = new HashMap<>(System.getenv());
                 environment
@@ -176,7 +208,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                         .removeIf(
                                 name ->
                                         !name.matches(
-                                                "(?i)(https?|no)_proxy|HOME|SSL_CERT_(FILE|DIR)"));
+                                                "(?i)(https?|no)_proxy|HOME|TZ|SSL_CERT_(FILE|DIR)"));
                 process =
                         spawner.pipe(
                                 new Launch(
@@ -214,7 +246,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
             if (process.exitValue() != 0 && process.exitValue() != harmless) {
                 throw failed(Phrase.plain(complaint()));
             }
-            reached = true;
+            reached.set(true);
         }
 
         private String complaint() throws IOException {
@@ -260,6 +292,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                                 "--format=sp",
                                 "--include=/*.backup*",
                                 "--include=/*" + LogPiece.DIRECTORY + "/**",
+                                "--include=/*-" + RepositoryIndex.PACKS + "/*",
                                 "--",
                                 remote)) {
             BufferedReader lines = call.process.inputReader(StandardCharsets.UTF_8);
@@ -317,17 +350,96 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         for (int first = 0; first < names.size(); first += BATCH) {
             List<String> batch = names.subList(first, Math.min(names.size(), first + BATCH));
             try (Call call = new Call()) {
-                Path into = call.files.file("download");
+                new DirectoryRepository(fetch(batch, call.files.file("download"), bytes -> {}))
+                        .read(batch, reader);
+            }
+        }
+    }
+
+    /** After an interruption of the line, rclone continues with the files that it lacks. */
+    @Override
+    public Path fetch(List<String> names, Path into, LongConsumer progress) throws IOException {
+        for (int attempt = 1; !names.isEmpty(); attempt++) {
+            try (Call call = new Call()) {
                 call.start(
                                 "copy",
                                 "--no-traverse",
                                 "--transfers=8",
-                                "--files-from-raw=" + call.write("names", String.join("\n", batch)),
+                                call.only(names),
                                 "--",
                                 remote,
                                 into.toString())
-                        .finish(LONG, bytes -> {}, 0);
-                new DirectoryRepository(into).read(batch, reader);
+                        .finish(LONG, progress, 0);
+                break;
+            } catch (BackupException e) {
+                if (attempt == DOWNLOAD_ATTEMPTS) {
+                    throw e;
+                }
+                progress.accept(0);
+                pause();
+            }
+        }
+        return into;
+    }
+
+    /** rclone's own retries do not cover its first connection. */
+    private static void pause() throws InterruptedIOException {
+        try {
+            TimeUnit.SECONDS.sleep(DOWNLOAD_PAUSE.toSeconds());
+        } catch (InterruptedException e) {
+            throw BackupException.interrupted();
+        }
+    }
+
+    /** Compares the target's own checksums, and reads back only the files for which it has none. */
+    @Override
+    public void putAll(List<String> names, Path directory, LongConsumer progress)
+            throws IOException {
+        try (Call call = new Call()) {
+            call.start(
+                            "copy",
+                            "--no-check-dest",
+                            "--ignore-checksum",
+                            "--s3-no-check-bucket",
+                            call.only(names),
+                            "--",
+                            directory.toString(),
+                            remote)
+                    .finish(LONG, progress, 0);
+        }
+        Set<String> checksums;
+        try (Call call = new Call()) {
+            call.start(
+                    "lsf",
+                    "--recursive",
+                    "--files-only",
+                    "--no-traverse",
+                    "--format=hp",
+                    call.only(names),
+                    "--",
+                    remote);
+            checksums =
+                    call.process
+                            .inputReader(StandardCharsets.UTF_8)
+                            .lines()
+                            .collect(Collectors.toSet());
+            call.finish(SHORT, progress, 0);
+        }
+        List<String> unconfirmed = new ArrayList<>();
+        for (String name : names) {
+            try (InputStream own = Files.newInputStream(directory.resolve(name))) {
+                if (!checksums.contains(checksum(own, NativeCrypto.digest("MD5")) + ";" + name)) {
+                    unconfirmed.add(name);
+                }
+            }
+        }
+        try (Call call = new Call()) {
+            Path copies = fetch(unconfirmed, call.files.file("download"), progress);
+            for (String name : unconfirmed) {
+                if (!Files.exists(copies.resolve(name))
+                        || Files.mismatch(copies.resolve(name), directory.resolve(name)) >= 0) {
+                    throw failed(Phrase.of("backup.read-back-differs", name));
+                }
             }
         }
     }
@@ -338,8 +450,8 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         String checksum;
         try (InputStream own = Files.newInputStream(source);
                 InputStream stored = Streams.counted(open(name), progress)) {
-            checksum = checksum(stored);
-            if (!checksum.equals(checksum(own))) {
+            checksum = checksum(stored, NativeCrypto.sha256());
+            if (!checksum.equals(checksum(own, NativeCrypto.sha256()))) {
                 throw failed(Phrase.of("backup.read-back-differs", name));
             }
         }
@@ -380,8 +492,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         }
     }
 
-    private static String checksum(InputStream in) throws IOException {
-        MessageDigest digest = NativeCrypto.sha256();
+    private static String checksum(InputStream in, MessageDigest digest) throws IOException {
         byte[] buffer = new byte[128 * 1024];
         for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
             digest.update(buffer, 0, count);
@@ -393,12 +504,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
     public void delete(Collection<String> names) throws IOException {
         if (!names.isEmpty()) {
             try (Call call = new Call()) {
-                call.start(
-                                "delete",
-                                "--files-from-raw=" + call.write("names", String.join("\n", names)),
-                                "--",
-                                remote)
-                        .finish(SHORT, bytes -> {}, 0);
+                call.start("delete", call.only(names), "--", remote).finish(SHORT, bytes -> {}, 0);
             }
         }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /** A shared directory or an off-site target. Names are relative paths. Methods block. */
-public interface Repository {
+public interface Repository extends FileSource {
     /** More files than this are refused. */
     int MAX_FILES = 1_000_000;
 
@@ -37,6 +37,19 @@ public interface Repository {
      * @param progress is told the bytes that were read back, and 0 as long as the upload lives
      */
     void put(String name, Path source, LongConsumer progress) throws IOException;
+
+    /** Stores files durably, and verifies them. Their names are relative to {@code directory}. */
+    default void putAll(List<String> names, Path directory, LongConsumer progress)
+            throws IOException {
+        for (String name : names) {
+            put(name, directory.resolve(name), progress);
+        }
+    }
+
+    /** Returns this repository with another limit for its transfers, where it supports one. */
+    default Repository limitedTo(Bandwidth bandwidth) {
+        return this;
+    }
 
     void delete(Collection<String> names) throws IOException;
 }

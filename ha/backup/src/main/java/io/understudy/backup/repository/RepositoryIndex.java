@@ -21,22 +21,33 @@ import java.util.stream.Stream;
  * @param archives the complete ones, with their sizes
  * @param pieces the complete ones
  * @param remains the files of uploads that were cut, with the time in their names
+ * @param packFiles the sizes of the files in the directories of packs
  */
 public record RepositoryIndex(
-        Map<ArchiveName, Long> archives, List<LogPiece> pieces, Map<String, Instant> remains) {
-    public static final RepositoryIndex EMPTY = new RepositoryIndex(Map.of(), List.of(), Map.of());
+        Map<ArchiveName, Long> archives,
+        List<LogPiece> pieces,
+        Map<String, Instant> remains,
+        Map<String, Long> packFiles) {
+    /** Follows the prefix in the name of the directory of packs. */
+    public static final String PACKS = "packs";
+
+    public static final RepositoryIndex EMPTY =
+            new RepositoryIndex(Map.of(), List.of(), Map.of(), Map.of());
 
     /** What is newer than the newest archive less this may still be on its way. */
     private static final Duration GRACE = Duration.ofDays(1);
 
     static RepositoryIndex of(Map<String, Long> files, Predicate<String> completeArchive) {
         RepositoryIndex index =
-                new RepositoryIndex(new HashMap<>(), new ArrayList<>(), new HashMap<>());
+                new RepositoryIndex(
+                        new HashMap<>(), new ArrayList<>(), new HashMap<>(), new HashMap<>());
         files.forEach(
                 (name, bytes) -> {
                     Optional<ArchiveName> archive = ArchiveName.parse(name);
                     Optional<LogPiece> piece = LogPiece.parse(name);
-                    if (archive.isPresent() && completeArchive.test(name)) {
+                    if (name.startsWith(PACKS, name.indexOf('/') - PACKS.length())) {
+                        index.packFiles.put(name, bytes);
+                    } else if (archive.isPresent() && completeArchive.test(name)) {
                         index.archives.put(archive.get(), bytes);
                     } else if (piece.filter(one -> one.bytes() == bytes).isPresent()) {
                         index.pieces.add(piece.get());
@@ -62,13 +73,29 @@ public record RepositoryIndex(
                                         .orElseGet(
                                                 () -> LogPiece.parse(name).orElseThrow().prefix())
                                         .equals(prefix));
+        Map<String, Long> packs = new HashMap<>(packFiles);
+        packs.keySet().removeIf(name -> !name.startsWith(prefix + PACKS + "/"));
         return new RepositoryIndex(
-                own, pieces.stream().filter(piece -> piece.prefix().equals(prefix)).toList(), left);
+                own,
+                pieces.stream().filter(piece -> piece.prefix().equals(prefix)).toList(),
+                left,
+                packs);
     }
 
     public RepositoryIndex with(LogPiece piece) {
         return new RepositoryIndex(
-                archives, Stream.concat(pieces.stream(), Stream.of(piece)).toList(), remains);
+                archives,
+                Stream.concat(pieces.stream(), Stream.of(piece)).toList(),
+                remains,
+                packFiles);
+    }
+
+    /** Returns this index with only some of its archives and log. */
+    public RepositoryIndex filter(Predicate<ArchiveName> archive, Predicate<LogPiece> piece) {
+        Map<ArchiveName, Long> kept = new HashMap<>(archives);
+        kept.keySet().removeIf(archive.negate());
+        return new RepositoryIndex(
+                kept, pieces.stream().filter(piece).toList(), remains, packFiles);
     }
 
     /** Returns the archives, newest first. */

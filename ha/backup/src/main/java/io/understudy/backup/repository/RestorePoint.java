@@ -2,22 +2,15 @@ package io.understudy.backup.repository;
 
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Store;
-import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.text.Phrase;
-import io.understudy.text.SingleLine;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,42 +21,6 @@ import java.util.stream.Collectors;
  */
 public record RestorePoint(
         ArchiveName archive, Optional<Instant> until, Map<Store, List<LogPiece>> logs) {
-    private static final Pattern ZONED =
-            Pattern.compile(
-                    "(\\d{4}-\\d\\d-\\d\\d)[Tt ]\\s*(\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,6})?)?)(?:(?<=\\d{6})\\d+)?\\s*(?:(Z|UTC)|([+-]\\d\\d):?(\\d\\d)?)?",
-                    Pattern.CASE_INSENSITIVE);
-
-    /** Reads a time as people, date(1) and the databases write it; empty for {@code latest}. */
-    public static Optional<Instant> time(String typed) throws BackupException {
-        String text = Lookalikes.plain(typed).strip();
-        if (text.equalsIgnoreCase("latest")) {
-            return Optional.empty();
-        }
-        Matcher parts = ZONED.matcher(text);
-        Phrase next = Phrase.of("backup.write-time");
-        if (parts.matches() && parts.group(3) == null && parts.group(4) == null) {
-            throw new BackupException(Phrase.of("backup.time-without-zone", text), next);
-        }
-        try {
-            return Optional.of(
-                    OffsetDateTime.parse(
-                                    !parts.matches()
-                                            ? ""
-                                            : parts.group(1)
-                                                    + "T"
-                                                    + parts.group(2).replace(',', '.')
-                                                    + (parts.group(3) != null
-                                                            ? "Z"
-                                                            : parts.group(4)
-                                                                    + ":"
-                                                                    + Objects.requireNonNullElse(
-                                                                            parts.group(5), "00")))
-                            .toInstant());
-        } catch (DateTimeParseException e) {
-            throw new BackupException(Phrase.of("backup.not-a-time", SingleLine.of(text)), next);
-        }
-    }
-
     /**
      * Chooses the archive from which most databases reach a time, or the newest data.
      *

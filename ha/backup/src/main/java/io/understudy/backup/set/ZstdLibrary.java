@@ -8,11 +8,11 @@ import java.io.File;
 import java.util.List;
 
 /** Loads Zstandard's native code, also on a host whose temporary directory is mounted noexec. */
-final class ZstdLibrary {
+public final class ZstdLibrary {
 
     private ZstdLibrary() {}
 
-    static void load() throws PhrasedIOException {
+    public static void load() throws PhrasedIOException {
         List<String> directories =
                 List.of(System.getProperty("java.io.tmpdir"), System.getProperty("user.home"), ".");
         LinkageError last = null;

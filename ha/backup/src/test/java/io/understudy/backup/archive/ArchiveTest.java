@@ -165,7 +165,7 @@ class ArchiveTest {
     @Test
     void aNewerReleaseOrFormatIsRefused() throws IOException {
         byte[] format = archive.write();
-        format[19] = 3;
+        format[19] = 4;
         assertEquals("backup.newer", refusal(format));
         archive.version = "99.0.0";
         assertEquals("backup.newer", refusal(archive.write()));

@@ -1,37 +1,74 @@
 package io.understudy.backup.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.backup.pack.Inventory;
+import io.understudy.backup.pack.PackStore;
+import io.understudy.backup.pack.PackedArchives;
+import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.DirectoryRepository;
+import io.understudy.backup.repository.Repository;
+import io.understudy.backup.set.BlockOutputStream;
+import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.ProgramSearch;
 import io.understudy.storage.contract.AdoptedPrimary;
 import io.understudy.storage.data.SetAsideCopies;
+import io.understudy.storage.directory.DirectoryBackup;
+import io.understudy.storage.directory.RestoredDirectory;
 import io.understudy.storage.registry.StorageEngines;
+import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.testsupport.BenchmarkComparison;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backs up and restores an adopted PostgreSQL beside pgBackRest; both compress and encrypt. */
+/**
+ * Backs up and restores data that compresses poorly, beside pgBackRest and restic. All compress and
+ * encrypt.
+ */
 @Tag("servers")
 @Tag("slow")
 @Tag("campaign")
 class BackupBenchmarkTest {
-    /** Each is 15 MB. */
-    private static final int SCALE = Integer.getInteger("understudy.scale", 340);
+    private static final int MEGABYTES = Integer.getInteger("understudy.scale", 5000);
+    private static final int DAYS = Integer.getInteger("understudy.days", 1);
+    private static final String PREFIX = "site-";
+
+    /** 1,792 random bytes; four such rows fill a page. */
+    private static final String RANDOM = "gen_random_bytes(896) || gen_random_bytes(896)";
+
+    private final Map<String, BenchmarkComparison> figures = new LinkedHashMap<>();
+    private ArchiveName newest;
+    private long heapBytes;
 
     @TempDir Path directory;
 
@@ -42,7 +79,7 @@ class BackupBenchmarkTest {
     }
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void besidePgBackRest() throws Throwable {
         Assumptions.assumeFalse(
                 ProgramSearch.ofPath().all("pgbackrest").isEmpty(), "there is no pgBackRest");
@@ -74,38 +111,96 @@ class BackupBenchmarkTest {
                     pg1-port=%2$d
                     """
                             .formatted(home, port));
-            primary.run("pgbench", "-iq", "-I", "dtgp", "-s", SCALE, "-h", home, "-p", port, "app");
-            primary.run("psql", "-h", home, "-p", port, "-c", "CHECKPOINT", "app");
+
+            sql(
+                    primary,
+                    "CREATE EXTENSION pgcrypto; CREATE TABLE blobs AS SELECT id, %s AS content FROM generate_series(1, %d) id"
+                            .formatted(RANDOM, MEGABYTES * 488));
+            sql(primary, "VACUUM FREEZE");
+            sql(primary, "CHECKPOINT");
             primary.run("pgbackrest", config, "--stanza=main", "stanza-create");
-            BenchmarkComparison backup = new BenchmarkComparison("backup: seconds", "pgBackRest");
-            BenchmarkComparison restore = new BenchmarkComparison("restore: seconds", "pgBackRest");
-            for (int run = 0; run < BenchmarkComparison.RUNS; run++) {
-                measure(primary, config, backup, restore);
-            }
-            System.out.println(backup);
-            System.out.println(restore);
+            backUpDatabase(primary, config);
+            restoreDatabase(primary, config);
         }
     }
 
-    private void measure(
-            AdoptedPrimary primary,
-            String config,
-            BenchmarkComparison backup,
-            BenchmarkComparison restore)
-            throws Throwable {
-        Path archive = directory.resolve("archive");
-        double theirs =
-                seconds(
-                        () ->
-                                primary.run(
-                                        "pgbackrest",
-                                        config,
-                                        "--stanza=main",
-                                        "--type=full",
-                                        "backup"));
-        backup.add(seconds(() -> backUp(primary, archive)), theirs);
+    private static void sql(AdoptedPrimary primary, String statement) throws Exception {
+        primary.run(
+                "psql", "-h", primary.home(), "-p", primary.place().port(), "-c", statement, "app");
+    }
+
+    /**
+     * Each day changes a row in every hundredth page. restic gets the data directory, without the
+     * log.
+     */
+    private void backUpDatabase(AdoptedPrimary primary, String config) throws Throwable {
+        ChangeLog log = primary.engine().backups().changeLog().orElseThrow();
+        String position = log.position();
+        for (int day = 0; day <= DAYS; day++) {
+            log.hold(position);
+            Path theirs = primary.home().resolve("repository");
+            double[] before = {
+                megabytes(ours()), megabytes(theirs), megabytes(directory.resolve("restic"))
+            };
+            if (day > 0) {
+                sql(
+                        primary,
+                        "UPDATE blobs SET content = %s WHERE id %% 400 = %d"
+                                .formatted(RANDOM, 100 * day));
+                sql(primary, "CHECKPOINT");
+            }
+            String label = "database, " + (day == 0 ? "first backup" : "next backup");
+            double own =
+                    seconds(
+                            () ->
+                                    backUp(
+                                            entry ->
+                                                    assertDoesNotThrow(
+                                                            () ->
+                                                                    primary.engine()
+                                                                            .backups()
+                                                                            .copy(entry))));
+            add(
+                    label + ": seconds",
+                    "pgBackRest",
+                    own,
+                    seconds(() -> primary.run("pgbackrest", config, "--stanza=main", "backup")));
+            position = saveLog(log, position);
+            add(
+                    label + " with log: MB",
+                    "pgBackRest",
+                    megabytes(ours()) - before[0],
+                    megabytes(theirs) - before[1]);
+            if (day < 2) {
+                restic("backup", "--exclude=pg_wal", primary.home() + "/data");
+                add(
+                        label + ": MB",
+                        "restic",
+                        megabytes(ours()) - before[0],
+                        megabytes(directory.resolve("restic")) - before[2]);
+            }
+        }
+        DurableFile.removeTree(directory.resolve("restic"));
+    }
+
+    private String saveLog(ChangeLog log, String from) throws Exception {
+        ChangeLog.End end = new ChangeLog.End(from, false);
+        while (!end.complete()) {
+            try (OutputStream out =
+                            Files.newOutputStream(Files.createTempFile(ours(), "piece", ".log"));
+                    BlockOutputStream blocks =
+                            LogCipher.encrypt(
+                                    out, ArchiveKey.create(TestArchive.PASSPHRASE, 10), "piece")) {
+                end = log.read(end.position(), blocks);
+                blocks.finish();
+            }
+        }
+        return end.position();
+    }
+
+    private void restoreDatabase(AdoptedPrimary primary, String config) throws Throwable {
         Path restored = primary.home().resolve("restored");
-        theirs =
+        double theirs =
                 seconds(
                         () ->
                                 primary.run(
@@ -125,47 +220,182 @@ class BackupBenchmarkTest {
         try (RestoredCopy copy =
                 StorageEngines.of(primary.place().database())
                         .restoredCopy(primary.place(), options)) {
-            restore.add(seconds(() -> restore(archive, copy)), theirs);
-            assertTrue(SetAsideCopies.size(copy.directory()) > SCALE * 14_000_000L);
+            add(
+                    "database, restore: seconds",
+                    "pgBackRest",
+                    seconds(
+                            () -> {
+                                restore(copy::unpack);
+                                copy.recover();
+                                DurableFile.syncFileSystem(copy.directory());
+                            }),
+                    theirs);
+            assertTrue(SetAsideCopies.size(copy.directory()) > MEGABYTES * 990_000L);
         }
     }
 
-    /** As on a node, the archive is synced and read back. */
-    private static void backUp(AdoptedPrimary primary, Path archive) throws IOException {
-        try (FileOutputStream out = new FileOutputStream(archive.toFile())) {
-            ArchiveWriter.write(
+    /** Files of 5 MB. Each day overwrites a tenth of every tenth one. */
+    @Test
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
+    void besideRestic() throws Throwable {
+        Path site = Files.createDirectories(directory.resolve("site/.understudy")).getParent();
+        SplittableRandom random = new SplittableRandom(1);
+        DirectoryBackup source =
+                new DirectoryBackup(
+                        directory,
+                        new DirectoryConfiguration("site", Duration.ZERO, List.of()),
+                        Clock.systemUTC());
+        for (int day = 0; day <= DAYS; day++) {
+            byte[] bytes = new byte[day == 0 ? 5_000_000 : 500_000];
+            for (int number = day; number < MEGABYTES / 5; number += day == 0 ? 1 : 10) {
+                random.nextBytes(bytes);
+                try (RandomAccessFile file = new RandomAccessFile(site + "/" + number, "rw")) {
+                    file.seek(day == 0 ? 0 : random.nextInt(4_500_000));
+                    file.write(bytes);
+                }
+            }
+            DurableFile.syncFileSystem(site);
+            double[] before = {megabytes(ours()), megabytes(directory.resolve("restic"))};
+            String label = "directory, " + (day == 0 ? "first backup" : "next backup");
+            double own = seconds(() -> backUp(source::write));
+            add(
+                    label + ": seconds",
+                    "restic",
+                    own,
+                    seconds(() -> restic("backup", site.toString())));
+            add(
+                    label + ": MB",
+                    "restic",
+                    megabytes(ours()) - before[0],
+                    megabytes(directory.resolve("restic")) - before[1]);
+            if (day == DAYS) {
+                add(
+                        label + ": seconds",
+                        "restic --force",
+                        own,
+                        seconds(() -> restic("backup", "--force", site.toString())));
+            }
+        }
+        Path into = directory.resolve("restored");
+        double theirs =
+                seconds(
+                        () -> {
+                            restic("restore", "latest", "--target=" + into);
+                            DurableFile.syncFileSystem(into);
+                        });
+        DurableFile.removeTree(into);
+        try (RestoredDirectory restored = new RestoredDirectory(into, Clock.systemUTC())) {
+            add(
+                    "directory, restore: seconds",
+                    "restic",
+                    seconds(
+                            () -> {
+                                restore(restored::unpack);
+                                restored.install();
+                            }),
+                    theirs);
+        }
+        assertEquals(
+                0,
+                new ProcessBuilder("diff", "-rq", site.toString(), into.toString())
+                        .inheritIO()
+                        .start()
+                        .waitFor());
+    }
+
+    @BeforeEach
+    void createRepositories() throws Exception {
+        Assumptions.assumeFalse(
+                ProgramSearch.ofPath().all("restic").isEmpty(), "there is no restic");
+        Files.createDirectory(ours());
+        restic("init");
+    }
+
+    @AfterEach
+    void print() {
+        figures.values().forEach(System.out::println);
+        System.out.println(
+                "live heap at the end of a backup of "
+                        + MEGABYTES
+                        + " MB: "
+                        + heapBytes / 1_000_000
+                        + " MB");
+    }
+
+    private void restic(String... arguments) throws Exception {
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                                "restic",
+                                "--quiet",
+                                "--repo=" + directory.resolve("restic"),
+                                "--cache-dir=" + directory.resolve("cache"))
+                        .redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
+        builder.environment().put("RESTIC_PASSWORD", "benchmark");
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, process.waitFor(), output);
+    }
+
+    private void add(String figure, String peer, double own, double theirs) {
+        figures.computeIfAbsent(figure + peer, any -> new BenchmarkComparison(figure, peer))
+                .add(own, theirs);
+    }
+
+    private Path ours() {
+        return directory.resolve("ours");
+    }
+
+    private static double megabytes(Path path) throws IOException {
+        return SetAsideCopies.size(path) / 1e6;
+    }
+
+    /** As on a node, new packs are synced and read back. */
+    private void backUp(EntryWriter.Content content) throws IOException {
+        Repository repository = new DirectoryRepository(ours());
+        PackStore store =
+                new PackStore(
+                        repository,
+                        Inventory.EMPTY.refreshed(repository, PREFIX),
+                        directory.resolve("work"),
+                        Optional.empty(),
+                        bytes -> {});
+        newest = new ArchiveName(PREFIX, Instant.now(), "alpha", true);
+        try (FileOutputStream out = new FileOutputStream(ours() + "/" + newest)) {
+            store.write(
                     out,
-                    ArchiveKey.create(TestArchive.PASSPHRASE, 10),
+                    newest,
+                    TestArchive.PASSPHRASE,
+                    one -> ArchiveKey.create(one, 10),
                     new TestArchive().manifest(),
-                    writer -> {
-                        writer.add(
-                                TestArchive.NMS.entry(),
-                                entry ->
-                                        assertDoesNotThrow(
-                                                () -> primary.engine().backups().copy(entry)));
-                        writer.add(TestArchive.LAB.entry(), entry -> {});
+                    sink -> {
+                        sink.add(TestArchive.NMS.entry(), content);
+                        sink.add(TestArchive.LAB.entry(), entry -> {});
+                        System.gc();
+                        heapBytes =
+                                Math.max(
+                                        heapBytes,
+                                        ManagementFactory.getMemoryMXBean()
+                                                .getHeapMemoryUsage()
+                                                .getUsed());
                     });
             out.getFD().sync();
         }
-        try (ArchiveReader reader =
-                new ArchiveReader(Files.newInputStream(archive), TestArchive.PASSPHRASE)) {
-            reader.verify();
-        }
     }
 
-    private static void restore(Path archive, RestoredCopy copy) throws Exception {
+    private void restore(ThrowingConsumer<InputStream> unpack) throws IOException {
+        Repository repository = new DirectoryRepository(ours());
         try (ArchiveReader reader =
-                new ArchiveReader(Files.newInputStream(archive), TestArchive.PASSPHRASE)) {
+                new PackedArchives(repository, directory.resolve("work"))
+                        .open(repository.open(newest.toString()), TestArchive.PASSPHRASE)) {
             reader.readOnly(
                     TestArchive.NMS,
                     new ArchiveReader.Visitor() {
                         @Override
                         public void store(Store store, InputStream content) {
-                            assertDoesNotThrow(() -> copy.unpack(content));
+                            assertDoesNotThrow(() -> unpack.accept(content));
                         }
                     });
         }
-        copy.recover();
-        DurableFile.syncFileSystem(copy.directory());
     }
 }

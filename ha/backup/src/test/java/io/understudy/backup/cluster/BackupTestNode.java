@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** A node with real peer connections and documents, whose jobs run on the caller's thread. */
@@ -69,6 +70,9 @@ public final class BackupTestNode implements AutoCloseable {
         public volatile List<GroupConfiguration> groups = List.of();
         public volatile Optional<NodeName> active = Optional.of(LoopbackNode.BETA);
         volatile boolean peerHeard = true;
+
+        /** The real database of each node. */
+        volatile Function<NodeName, BaseBackups> replicas;
 
         /** How far the wall clock has been set back. */
         volatile Duration clockBack = Duration.ZERO;
@@ -164,9 +168,11 @@ public final class BackupTestNode implements AutoCloseable {
             case "contents" -> shared.contents;
             case "checks" -> (AlarmChecks) (name, interval, check) -> {};
             case "baseBackups" ->
-                    shared.database
-                            .or(() -> Optional.of(new Keeper(shared.log)))
-                            .filter(any -> isActive());
+                    shared.replicas != null
+                            ? Optional.of(shared.replicas.apply(node.name()))
+                            : shared.database
+                                    .or(() -> Optional.of(new Keeper(shared.log)))
+                                    .filter(any -> isActive());
             case "wall" -> Clock.fixed(shared.now.minus(shared.clockBack), ZoneOffset.UTC);
             case "nanos" -> (LongSupplier) () -> shared.now.toEpochMilli() * 1_000_000;
             case "backupVerified" -> verifications.add(((Optional<?>) arguments[2]).isEmpty());

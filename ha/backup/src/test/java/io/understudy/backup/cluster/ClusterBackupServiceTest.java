@@ -133,7 +133,18 @@ class ClusterBackupServiceTest {
     private static BackupScheduleChange change(
             String schedule, String directory, Integer keep, String passphrase) {
         return new BackupScheduleChange(
-                schedule, directory, keep, passphrase, null, null, null, null, null, null, null);
+                schedule,
+                directory,
+                keep,
+                passphrase,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     private void schedule(String store, int keep) throws Exception {
@@ -149,6 +160,7 @@ class ClusterBackupServiceTest {
                         null,
                         null,
                         "off",
+                        null,
                         null),
                 "ann");
     }
@@ -575,6 +587,7 @@ class ClusterBackupServiceTest {
                         true,
                         null,
                         "off",
+                        null,
                         null),
                 "ann");
         passMinutesUntil(() -> windows() == 1);
@@ -635,6 +648,7 @@ class ClusterBackupServiceTest {
                         null,
                         null,
                         "off",
+                        null,
                         null),
                 "ann");
         for (int day = 0; day < 3; day++) {
@@ -649,7 +663,7 @@ class ClusterBackupServiceTest {
 
         alpha.backups.changeSchedule(
                 new BackupScheduleChange(
-                        null, null, null, null, null, null, 1, null, null, null, null),
+                        null, null, null, null, null, null, 1, null, null, null, null, null),
                 "ann");
         pass(Duration.ofMinutes(1));
         assertEquals(Set.of(newest, blocked), archives(target));

@@ -3,6 +3,7 @@ package io.understudy.backup.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -12,6 +13,7 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.ProgramSearch;
+import io.understudy.os.threads.Threads;
 import io.understudy.storage.restore.RestoredCopy;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +25,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -191,5 +197,39 @@ class RcloneRepositoryTest {
         }
         assertEquals(1, renewals.get());
         assertTrue(stored.get(0).contains("renewed-1"));
+    }
+
+    @Test
+    void aDownloadContinuesWhenTheServerIsBack() throws Exception {
+        byte[] content = new byte[2 << 20];
+        new Random(1).nextBytes(content);
+        Files.write(source, content);
+        try (RcloneRepository target = target(PASSWORD)) {
+            target.putAll(List.of("source"), directory, bytes -> {});
+            Path into = Files.createDirectory(directory.resolve("into"));
+            Repository slow = target.limitedTo(Bandwidth.parse("4").orElseThrow());
+            FutureTask<Path> download =
+                    new FutureTask<>(
+                            () -> slow.fetch(List.of("source", "absent"), into, bytes -> {}));
+            Threads.start("download", download);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> !DurableFile.list(into).isEmpty());
+            assertFalse(download.isDone(), "the limit applies");
+            stop();
+            TimeUnit.SECONDS.sleep(3);
+            FutureTask<Path> later =
+                    new FutureTask<>(
+                            () ->
+                                    target.fetch(
+                                            List.of("source"),
+                                            directory.resolve("later"),
+                                            bytes -> {}));
+            Threads.start("later", later);
+            TimeUnit.SECONDS.sleep(5);
+            start("cache");
+            assertArrayEquals(content, Files.readAllBytes(download.get().resolve("source")));
+            assertArrayEquals(content, Files.readAllBytes(later.get().resolve("source")));
+        }
     }
 }

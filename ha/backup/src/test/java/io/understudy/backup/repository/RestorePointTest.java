@@ -8,6 +8,7 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Store;
 import io.understudy.text.Phrase;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,8 @@ class RestorePointTest {
     private static final String PREFIX = "site-1a2b-";
     private static final Store STORE = new Store("shop", "db");
     private static final Instant START = Instant.parse("2027-01-05T00:00:00Z");
+    private static final ZonedDateTime NOW =
+            ZonedDateTime.parse("2027-01-05T10:00+08:00[Asia/Shanghai]");
     private final Map<String, Long> files = new HashMap<>();
 
     private static Instant minute(int minute) {
@@ -70,22 +73,47 @@ class RestorePointTest {
                 "2027-01-05T09:41:00+08:00",
                 " 2027-01-05 09:41:00.00+08 ",
                 "2027-01-05 01:41 UTC",
-                "2027-01-05T10:41:00+0900"
+                "2027-01-05T10:41:00+0900",
+                "2027-01-05 09:41",
+                "2027/1/5 9:41",
+                "09:41",
+                "today 9:41am",
+                "19 minutes ago",
+                "２０２７－０１－０５　０９：４１",
+                "2027年1月5日 上午9点41分",
+                "2027年1月5日9時41分00秒",
+                "2027년 1월 5일 오전 10시 41분 KST",
+                "2027. 1. 5. 10:41 Asia/Seoul",
+                "Tue Jan  5 09:41:00 AM CST 2027",
+                "2027年 01月 05日 星期二 09:41:00 CST",
+                "Tue, 05 Jan 2027 01:41:00 +0000",
+                "Jan 05 09:41:00",
+                "2027-01-04 10:11 pm -03:30",
+                "2027-01-05 09:41 UTC+8",
+                "2027-01-05t01:41z"
             })
     void aTimeIsReadAsPeopleAndDatabasesWriteIt(String typed) throws BackupException {
-        assertEquals(Optional.of(Instant.parse("2027-01-05T01:41:00Z")), RestorePoint.time(typed));
+        assertEquals(
+                Optional.of(Instant.parse("2027-01-05T01:41:00Z")), RestoreTime.parse(typed, NOW));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "2027-01-05 09:41:00, backup.time-without-zone",
+        "01/05/2027 09:41, backup.time-ambiguous",
+        "2026-10-25 02:30 Europe/Berlin, backup.time-ambiguous",
+        "2026-03-29 02:30 Europe/Berlin, backup.time-skipped",
+        "2027-01-05 09:41 IST, backup.zone-ambiguous",
+        "mon 09:41, backup.not-a-time",
+        "2027-01-05 09:411, backup.not-a-time",
         "2027-02-30T09:41:00Z, backup.not-a-time",
         "yesterday, backup.not-a-time"
     })
     void aBadTimeIsRefusedWithItsCause(String typed, String key) {
         assertEquals(
                 key,
-                assertThrows(BackupException.class, () -> RestorePoint.time(typed)).phrase().key());
+                assertThrows(BackupException.class, () -> RestoreTime.parse(typed, NOW))
+                        .phrase()
+                        .key());
     }
 
     @Test
@@ -146,7 +174,8 @@ class RestorePointTest {
     @ValueSource(strings = {"2027-01-05 10:19:40.06388+00", "2027-01-05T18:19:40,063880123+08:00"})
     void theFractionOfASecondIsKept(String typed) throws BackupException {
         assertEquals(
-                Optional.of(Instant.parse("2027-01-05T10:19:40.06388Z")), RestorePoint.time(typed));
+                Optional.of(Instant.parse("2027-01-05T10:19:40.06388Z")),
+                RestoreTime.parse(typed, NOW));
     }
 
     private void restoreLatest() throws BackupException {
@@ -169,5 +198,12 @@ class RestorePointTest {
 
         piece(4, 3, 9, 2, archive(8));
         restoreLatest();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"23:50", "yesterday 11:50 pm", "昨天 23:50"})
+    void aTimeWithoutADateIsInThePast(String typed) throws BackupException {
+        assertEquals(
+                Optional.of(Instant.parse("2027-01-04T15:50:00Z")), RestoreTime.parse(typed, NOW));
     }
 }

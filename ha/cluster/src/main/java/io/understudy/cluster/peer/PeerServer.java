@@ -58,6 +58,7 @@ public final class PeerServer implements AutoCloseable {
     private final PeerCounters counters = new PeerCounters();
     private final Map<String, PeerHandler<byte[], ?>> handlers = new ConcurrentHashMap<>();
     private final Map<String, PeerStreamHandler<byte[]>> streams = new ConcurrentHashMap<>();
+    private final Map<String, Duration> stallLimits = new ConcurrentHashMap<>();
     private final Map<String, PeerChannelHandler> channels = new ConcurrentHashMap<>();
     private final Set<String> forAllMembers = ConcurrentHashMap.newKeySet();
     private final Semaphore streamPermits = new Semaphore(STREAMS);
@@ -138,6 +139,15 @@ public final class PeerServer implements AutoCloseable {
         } else {
             add(handlers, endpoint.path(), parsing);
         }
+    }
+
+    /** Answers with streams whose reader may pause for longer than the usual minute. */
+    public <Q> void handleSlowStream(
+            PeerEndpoint<Q, InputStream> endpoint,
+            Duration stallLimit,
+            PeerStreamHandler<Q> handler) {
+        stallLimits.put(endpoint.path(), stallLimit);
+        handleStream(endpoint, handler);
     }
 
     /** Answers with streams. At most six streams and node calls run at a time; more are refused. */
@@ -391,8 +401,9 @@ public final class PeerServer implements AutoCloseable {
     private void stream(Socket plain, Guest guest, Call call, PeerStreamHandler<byte[]> handler)
             throws IOException {
         // Closing it is what ends a write that the reader never takes.
+        Duration limit = stallLimits.getOrDefault(call.path(), STREAM_STALL);
         try (StallWatch watch =
-                new StallWatch(scheduler, STREAM_STALL, () -> ResourceStack.closeQuietly(plain))) {
+                new StallWatch(scheduler, limit, () -> ResourceStack.closeQuietly(plain))) {
             FramedOutput out = new FramedOutput(guest.connection().out(), watch);
             try {
                 handler.handle(
@@ -403,7 +414,7 @@ public final class PeerServer implements AutoCloseable {
             } catch (Exception e) {
                 counters.failed.increment();
                 if (watch.stalled()) {
-                    throw new IOException(guest.name() + " took nothing for " + STREAM_STALL, e);
+                    throw new IOException(guest.name() + " took nothing for " + limit, e);
                 }
                 LOG.log(
                         System.Logger.Level.WARNING,

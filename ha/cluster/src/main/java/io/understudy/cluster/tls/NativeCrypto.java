@@ -46,12 +46,17 @@ public final class NativeCrypto {
 
     /** Returns a new SHA-256. */
     public static MessageDigest sha256() {
+        return digest("SHA-256");
+    }
+
+    /** Returns a new digest of an algorithm that every JDK has. */
+    public static MessageDigest digest(String algorithm) {
         try {
             return PROVIDER.isPresent()
-                    ? MessageDigest.getInstance("SHA-256", PROVIDER.get())
-                    : MessageDigest.getInstance("SHA-256");
+                    ? MessageDigest.getInstance(algorithm, PROVIDER.get())
+                    : MessageDigest.getInstance(algorithm);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("every JDK has " + algorithm, e);
         }
     }
 

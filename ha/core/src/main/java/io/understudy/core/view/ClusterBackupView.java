@@ -129,9 +129,40 @@ public record ClusterBackupView(
      */
     public record BackupActivity(List<BackupRun> runs, List<RestoredDatabaseView> restored) {}
 
-    /** An archive on a node. */
+    /**
+     * An archive on a node.
+     *
+     * @param bytes of an incremental archive: with the data that it shares with others
+     * @param addedBytes what an incremental archive has added; null for a self-contained one
+     * @param damagedFile a file that the archive needs, and that is missing or damaged
+     */
     public record BackupArchive(
-            String name, String node, String path, long bytes, String created, boolean scheduled) {}
+            String name,
+            String node,
+            String path,
+            long bytes,
+            String created,
+            boolean scheduled,
+            Long addedBytes,
+            String damagedFile) {}
+
+    /**
+     * How archives are stored. In a change, a null field keeps its value.
+     *
+     * @param incremental auto, on or off
+     * @param bandwidth Mbit/s for the off-site target: a number, a timetable, or off
+     * @param keepDaily the number of days whose last scheduled archive is kept; likewise weeks and
+     *     months
+     * @param offSiteExpiry the age in days at which the target deletes files by itself; 0 if it
+     *     does not
+     */
+    public record BackupStorage(
+            String incremental,
+            String bandwidth,
+            Integer keepDaily,
+            Integer keepWeekly,
+            Integer keepMonthly,
+            Integer offSiteExpiry) {}
 
     /**
      * The archives of all nodes, newest first.
@@ -164,5 +195,6 @@ public record ClusterBackupView(
             boolean pointInTime,
             List<String> exclude,
             String drill,
-            String compare) {}
+            String compare,
+            BackupStorage storage) {}
 }

@@ -32,7 +32,15 @@ public record ArchiveList(Console console) {
         }
         for (BackupArchive one : found.archives()) {
             String size = Columns.right(Bytes.show(one.bytes()), SIZE_WIDTH);
-            console.out().println(one.created() + size + "  " + one.node() + ":" + one.path());
+            console.out()
+                    .println(
+                            one.created()
+                                    + size
+                                    + "  "
+                                    + one.node()
+                                    + ":"
+                                    + one.path()
+                                    + remark(one));
         }
         for (BackupArchive one :
                 Objects.requireNonNullElse(found.offSite(), List.<BackupArchive>of())) {
@@ -41,8 +49,20 @@ public record ArchiveList(Console console) {
                             one.created()
                                     + Columns.right(Bytes.show(one.bytes()), SIZE_WIDTH)
                                     + "  "
-                                    + Columns.printable(one.path()));
+                                    + Columns.printable(one.path())
+                                    + remark(one));
         }
         found.unreachable().forEach(name -> console.say("archive.unlisted", name));
+    }
+
+    private String remark(BackupArchive archive) {
+        if (archive.damagedFile() != null) {
+            return "  "
+                    + console.messages()
+                            .text("archive.damaged", Columns.printable(archive.damagedFile()));
+        }
+        return archive.addedBytes() == null
+                ? ""
+                : "  " + console.messages().text("archive.added", Bytes.show(archive.addedBytes()));
     }
 }

@@ -4,6 +4,7 @@ import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.pack.PackedArchives;
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.DirectoryRepository;
 import io.understudy.backup.repository.RcloneRepository;
@@ -17,6 +18,7 @@ import io.understudy.cli.Failure;
 import io.understudy.cli.text.Columns;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.io.ResourceStack;
+import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,9 +90,10 @@ final class ArchiveOptions implements AutoCloseable {
         Passphrase passphrase = ClusterBackupCommands.passphrase(console, passphraseFile);
         boolean single = !isRemote() && !Files.isDirectory(file());
         if (single && time == null) {
-            return new ArchiveReader(Files.newInputStream(file()), passphrase);
+            return new PackedArchives(new DirectoryRepository(file().getParent()), scratch())
+                    .open(Files.newInputStream(file()), passphrase);
         }
-        Optional<Instant> until = time == null ? Optional.empty() : RestorePoint.time(time);
+        Optional<Instant> until = ClusterBackupCommands.time(console, time);
         Repository repository =
                 isRemote()
                         ? remote(console)
@@ -115,7 +118,8 @@ final class ArchiveOptions implements AutoCloseable {
                     Phrase.of("backup.gap-accept-loss"));
         }
         logs = Optional.of(new SavedLog(repository, point, passphrase));
-        return new ArchiveReader(repository.open(point.archive().toString()), passphrase);
+        return new PackedArchives(repository, scratch())
+                .open(repository.open(point.archive().toString()), passphrase);
     }
 
     private Repository remote(Console console) throws IOException {
@@ -124,11 +128,22 @@ final class ArchiveOptions implements AutoCloseable {
                     Phrase.of("backup.not-a-remote"), Phrase.of("backup.write-remote"));
         }
         String configuration = ClusterBackupCommands.rcloneConfig(console, rcloneConfig);
-        Path scratch = Files.createTempDirectory(Path.of("/var/tmp"), "understudy-rclone-");
-        resources.add(() -> DurableFile.removeTree(scratch));
-        RcloneRepository repository = new RcloneRepository(source, configuration, scratch);
+
+        RcloneRepository repository = new RcloneRepository(source, configuration, scratch());
         resources.add(repository);
         return repository;
+    }
+
+    private Path scratch() throws IOException {
+        Path directory = Files.createTempDirectory(Path.of("/var/tmp"), "understudy-download-");
+        AutoCloseable remove = resources.add(() -> DurableFile.removeTree(directory));
+        // "backup open" ends by Ctrl-C.
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        Threads.create(
+                                "understudy-remove-downloads",
+                                () -> ResourceStack.closeQuietly(remove)));
+        return directory;
     }
 
     /** Never guesses between clusters: one may be a rehearsal that was restored from the other. */

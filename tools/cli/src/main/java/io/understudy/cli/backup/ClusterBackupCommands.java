@@ -5,6 +5,7 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.repository.RestoreTime;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -22,7 +23,11 @@ import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
@@ -82,6 +87,34 @@ public final class ClusterBackupCommands {
             return Passphrase.of(SavedFile.password(file));
         } catch (IOException e) {
             throw console.failure(ExitCode.FAILED, "archive.passphrase-unreadable", file, e);
+        }
+    }
+
+    /**
+     * Reads a time in this host's zone, and shows how it was understood. Null stands for the
+     * latest.
+     */
+    static Optional<Instant> time(Console console, String typed) {
+        ZonedDateTime now = ZonedDateTime.now(Clock.systemDefaultZone());
+        try {
+            Optional<Instant> time =
+                    typed == null ? Optional.empty() : RestoreTime.parse(typed, now);
+            time.ifPresent(
+                    instant ->
+                            console.err()
+                                    .println(
+                                            console.messages()
+                                                    .text(
+                                                            "archive.time-read",
+                                                            DateTimeFormatter.ISO_OFFSET_DATE_TIME
+                                                                    .format(
+                                                                            instant.atZone(
+                                                                                    now.getZone())),
+                                                            now.getZone())));
+            console.err().flush();
+            return time;
+        } catch (BackupException e) {
+            throw failure(console, "--to-time", e);
         }
     }
 

@@ -85,7 +85,18 @@ abstract class DatabaseCommand implements Callable<Integer> {
     private boolean isMeant(Store store) {
         return name == null
                 ? !store.name().startsWith(DirectoryConfiguration.STORE_PREFIX)
-                : store.isNamed(name);
+                : store.isNamed(name) || pathIn(store).isPresent();
+    }
+
+    /** Returns the relative path, if the user has named something inside a replicated directory. */
+    Optional<Path> pathIn(Store store) {
+        if (name == null || !store.name().startsWith(DirectoryConfiguration.STORE_PREFIX)) {
+            return Optional.empty();
+        }
+        Path root = Path.of(store.name().substring(DirectoryConfiguration.STORE_PREFIX.length()));
+        return Optional.of(Path.of(name).normalize())
+                .filter(path -> path.startsWith(root) && !path.equals(root))
+                .map(root::relativize);
     }
 
     /**

@@ -22,7 +22,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code understudy backup export}: dumps one database or directory of an archive. */
+/** {@code understudy backup export}: dumps one database, directory or file of an archive. */
 @Command(name = "export")
 public final class ExportDatabaseCommand extends DatabaseCommand {
 
@@ -72,11 +72,26 @@ public final class ExportDatabaseCommand extends DatabaseCommand {
                     new ArchiveReader.Visitor() {
                         @Override
                         public void store(Store found, InputStream content) throws IOException {
-                            write(content, store.asDirectory(instance).isPresent());
+                            if (pathIn(store).isPresent()) {
+                                extract(content, store);
+                            } else {
+                                write(content, store.asDirectory(instance).isPresent());
+                            }
                         }
                     });
         }
-        console.say("archive.exported", store.name(), output);
+        console.say(
+                "archive.exported", pathIn(store).map(Path::toString).orElse(store.name()), output);
+    }
+
+    private void extract(InputStream content, Store store) throws IOException {
+        Path path = pathIn(store).orElseThrow();
+        try (RestoredDirectory directory =
+                new RestoredDirectory(output.toAbsolutePath(), Clock.systemUTC())) {
+            if (!directory.extract(content, path)) {
+                throw console.failure(ExitCode.FAILED, "archive.no-path", path, store);
+            }
+        }
     }
 
     private void write(InputStream content, boolean isDirectory) throws IOException {

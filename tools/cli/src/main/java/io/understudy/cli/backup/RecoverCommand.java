@@ -8,6 +8,7 @@ import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.cli.text.CommandTexts;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +52,9 @@ public final class RecoverCommand extends RemoteCommand {
     public Integer call() throws InterruptedException {
         Map<String, Object> request = new HashMap<>();
         request.put("database", database);
-        request.put("time", time);
+        request.put(
+                "time",
+                ClusterBackupCommands.time(console, time).map(Instant::toString).orElse(time));
         request.put("archive", archive);
         request.put(
                 "passphrase",

@@ -6,6 +6,7 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
+import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -66,6 +67,36 @@ public final class ScheduleBackupCommand extends RemoteCommand {
     @Option(names = "--compare", paramLabel = "WHEN", descriptionKey = "archive.option.compare")
     private String compare;
 
+    @Option(
+            names = "--incremental",
+            paramLabel = "MODE",
+            descriptionKey = "archive.option.incremental")
+    private String incremental;
+
+    @Option(names = "--bandwidth", paramLabel = "MBIT", descriptionKey = "archive.option.bandwidth")
+    private String bandwidth;
+
+    @Option(names = "--keep-daily", paramLabel = "N", descriptionKey = "archive.option.keep-daily")
+    private Integer keepDaily;
+
+    @Option(
+            names = "--keep-weekly",
+            paramLabel = "N",
+            descriptionKey = "archive.option.keep-weekly")
+    private Integer keepWeekly;
+
+    @Option(
+            names = "--keep-monthly",
+            paramLabel = "N",
+            descriptionKey = "archive.option.keep-monthly")
+    private Integer keepMonthly;
+
+    @Option(
+            names = "--off-site-expiry",
+            paramLabel = "DAYS",
+            descriptionKey = "archive.option.off-site-expiry")
+    private Integer offSiteExpiry;
+
     public ScheduleBackupCommand(Console console) {
         super(console);
     }
@@ -82,6 +113,15 @@ public final class ScheduleBackupCommand extends RemoteCommand {
         change.put("exclude", List.of("none").equals(exclude) ? List.of() : exclude);
         change.put("drill", drill);
         change.put("compare", compare);
+        Map<String, Object> storage = new HashMap<>();
+        storage.put("incremental", incremental);
+        storage.put("bandwidth", bandwidth);
+        storage.put("keepDaily", keepDaily);
+        storage.put("keepWeekly", keepWeekly);
+        storage.put("keepMonthly", keepMonthly);
+        storage.put("offSiteExpiry", offSiteExpiry);
+        storage.values().removeIf(Objects::isNull);
+        change.put("storage", storage.isEmpty() ? null : storage);
         if (rcloneConfig != null || (offSite != null && !offSite.equals("off"))) {
             change.put("rcloneConfig", ClusterBackupCommands.rcloneConfig(console, rcloneConfig));
         }
@@ -115,6 +155,17 @@ public final class ScheduleBackupCommand extends RemoteCommand {
                     schedule.drill(),
                     schedule.compare(),
                     schedule.exclude().isEmpty() ? "-" : String.join(", ", schedule.exclude()));
+        }
+        BackupStorage storage = schedule.storage();
+        if (storage != null) {
+            console.say(
+                    "archive.storage",
+                    storage.incremental(),
+                    storage.bandwidth(),
+                    storage.keepDaily(),
+                    storage.keepWeekly(),
+                    storage.keepMonthly(),
+                    storage.offSiteExpiry());
         }
     }
 }
