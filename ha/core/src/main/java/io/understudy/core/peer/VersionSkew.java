@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /**
  * How far the versions of two members may lie apart. Versions are {@code MAJOR.MINOR.PATCH}, with
  * anything after a dash or a plus sign. One minor apart is what a rolling upgrade makes: everything
- * goes on, failover included, so that members can be upgraded one after the other. Version 1.0 is
- * the one that follows 0.3.
+ * goes on, failover included, so that members can be upgraded one after the other. Versions 1.0 and
+ * 1.1 both work with 0.3.
  */
 public enum VersionSkew {
     /** The same text. */
@@ -25,9 +25,9 @@ public enum VersionSkew {
             Pattern.compile("([0-9]{1,6})\\.([0-9]{1,6})(?:\\.[0-9]{1,6})?(?:[-+].*)?");
 
     private static final int[] LAST_BEFORE_1 = {0, 3};
-    private static final int[] FIRST_OF_1 = {1, 0};
+    private static final int LAST_MINOR_FOR_0_3 = 1;
 
-    /** Version 0.3 refuses another major version, so 1.0 introduces itself to it as 0.4. */
+    /** Version 0.3 refuses another major version, so 1.0 and 1.1 announce themselves as 0.4. */
     private static final String ALIAS_OF_1 = "0.4.0-";
 
     /** Returns how two versions stand to each other; the order does not matter. */
@@ -50,12 +50,16 @@ public enum VersionSkew {
     }
 
     private static boolean crossesTo1(int[] from, int[] to) {
-        return Arrays.equals(from, LAST_BEFORE_1) && Arrays.equals(to, FIRST_OF_1);
+        return Arrays.equals(from, LAST_BEFORE_1) && worksWith03(to);
+    }
+
+    private static boolean worksWith03(int[] version) {
+        return version[0] == 1 && version[1] <= LAST_MINOR_FOR_0_3;
     }
 
     /** Returns a version as a member sends it when it connects. */
     public static String announced(String version) {
-        return numbers(version).filter(found -> Arrays.equals(found, FIRST_OF_1)).isPresent()
+        return numbers(version).filter(VersionSkew::worksWith03).isPresent()
                 ? ALIAS_OF_1 + version
                 : version;
     }

@@ -19,7 +19,8 @@ class VersionSkewTest {
         "1.2.0,1.4.0,REFUSED,false",
         "0.9.0,1.0.0,REFUSED,false",
         "0.3.0-SNAPSHOT,1.0.0+67489ea5,MINOR,true",
-        "0.3.0-SNAPSHOT,1.1.0,REFUSED,false",
+        "0.3.0-SNAPSHOT,1.1.0,MINOR,true",
+        "0.3.0-SNAPSHOT,1.2.0,REFUSED,false",
         "0.2.0,1.0.0,REFUSED,false",
         "1.0.0+67489ea5,1.0.0+f481223b,PATCH,true",
         "1.1.0,2.1.0,REFUSED,false",
@@ -40,7 +41,8 @@ class VersionSkewTest {
     @CsvSource({
         "1.0.0+67489ea5,0.4.0-1.0.0+67489ea5",
         "1.0.7,0.4.0-1.0.7",
-        "1.1.0,1.1.0",
+        "1.1.0,0.4.0-1.1.0",
+        "1.2.0,1.2.0",
         "0.3.0-SNAPSHOT,0.3.0-SNAPSHOT",
         "'',''",
     })
