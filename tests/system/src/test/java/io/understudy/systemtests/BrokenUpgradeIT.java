@@ -27,24 +27,24 @@ class BrokenUpgradeIT extends UpgradeScenario {
     @Order(1)
     void aBuildThatDoesNotStartIsRolledBackOnTheWitnessToo() throws Exception {
         site.addWitness(BuiltPackages.debs());
-        assertRolledBack(later.make("1.0.1+2", Defect.NO_APPLICATION), "did not start on beta");
+        assertRolledBack(later.make("1.1.1+2", Defect.NO_APPLICATION), "did not start on beta");
     }
 
     @Test
     @Order(2)
     void aBuildThatDoesNotServeIsRolledBack() throws Exception {
         assertRolledBack(
-                later.make("1.0.1+3", Defect.NO_RADIUS),
+                later.make("1.1.1+3", Defect.NO_RADIUS),
                 "Service radius of radius is not running on beta");
     }
 
     @Test
     @Order(3)
     void aCorrectedBuildReplacesThePinnedOne() throws Exception {
-        install(later.make("1.0.1+4", Defect.NONE));
+        install(later.make("1.1.1+4", Defect.NONE));
         succeed(ALPHA, UPGRADE);
         for (String member : Layout.MEMBERS) {
-            assertTrue(running(member).startsWith("1.0.1+4-"), member);
+            assertTrue(running(member).startsWith("1.1.1+4-"), member);
             hosts.type(
                     member,
                     "cd /var/cache/understudy; test ! -e pinned -a ! -e trial; test $(ls -d 1.* | wc -l) = 2");

@@ -34,11 +34,11 @@ class UpgradeCommandIT extends UpgradeScenario {
                 running(ALPHA, "-e -o args").contains("/lib/server-7/"),
                 "the maintained app server runs");
         assertFails("understudy cluster upgrade plan", "install the new one on every host");
-        List<Path> packages = later.make("1.0.1+1", Defect.NONE);
+        List<Path> packages = later.make("1.1.1+1", Defect.NONE);
         Layout.NODES.forEach(node -> hosts.download(node, packages));
         hosts.type(BETA, "apt install -y /tmp/understudy_*.deb");
         site.bringHome();
-        assertFails("understudy cluster upgrade plan", "beta has the package 1.0.1+1 installed");
+        assertFails("understudy cluster upgrade plan", "beta has the package 1.1.1+1 installed");
         hosts.type(ALPHA, "echo 'a long passphrase for the backup' > passphrase");
 
         BareHosts.follow(
@@ -68,8 +68,8 @@ class UpgradeCommandIT extends UpgradeScenario {
         assertTrue(succeed(BETA, "understudy cluster upgrade pause").contains("is paused at step"));
         site.pair().awaitOutput(BETA, "understudy alarms", "UPGRADE_PAUSED|is paused");
         assertTrue(
-                succeed(BETA, "understudy cluster upgrade resume").contains("to 1.0.1+1 is done"));
-        Layout.NODES.forEach(node -> assertTrue(running(node).startsWith("1.0.1+1-"), node));
+                succeed(BETA, "understudy cluster upgrade resume").contains("to 1.1.1+1 is done"));
+        Layout.NODES.forEach(node -> assertTrue(running(node).startsWith("1.1.1+1-"), node));
         assertEquals(ALPHA, site.awaitRedundancy());
         assertTrue(hosts.type(BETA, "understudy backup list").contains(".backup"));
 
@@ -105,10 +105,10 @@ class UpgradeCommandIT extends UpgradeScenario {
                     () -> user.readsAll("body").toString(),
                     () -> {
                         Await.pass(Duration.ofSeconds(2));
-                        return user.readsAll(".banner.good").toString().contains("1.0.1+1 is done");
+                        return user.readsAll(".banner.good").toString().contains("1.1.1+1 is done");
                     });
             user.keeps("upgraded");
         }
-        Layout.NODES.forEach(node -> assertTrue(running(node).startsWith("1.0.1+1-"), node));
+        Layout.NODES.forEach(node -> assertTrue(running(node).startsWith("1.1.1+1-"), node));
     }
 }
