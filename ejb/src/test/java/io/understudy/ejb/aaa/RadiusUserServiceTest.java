@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.ejb.aaa.group.GroupPolicyRequest;
 import io.understudy.ejb.aaa.user.NetworkUser;
+import io.understudy.ejb.aaa.user.NetworkUsers;
 import io.understudy.ejb.aaa.user.UserFilter;
 import io.understudy.ejb.aaa.user.UserRequest;
 import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import io.understudy.part.view.SheetFault;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -327,6 +329,61 @@ class RadiusUserServiceTest extends RadiusBeans {
                             .total(),
                     text);
         }
+    }
+
+    @Test
+    void aSearchCountsEachMatchOnceAndPagesInBothDirections() throws Exception {
+        radius.query(
+                "INSERT INTO radusergroup (username, groupname) SELECT unnest(ARRAY['stu2', 'STU3',"
+                        + " 'stu', 'bob', 'Éstu', 'stu10', 'st', 'tutor', '𠮷stu', 'ｚstu']), 'lab';"
+                        + " INSERT INTO understudy_user (username, note) VALUES ('bob', 'Student'),"
+                        + " ('stu2', 'student'), ('stu-deleted', 'student')");
+        List<String> all = List.of("STU3", "bob", "stu", "stu10", "stu2", "Éstu", "ｚstu", "𠮷stu");
+        List<String> reversed = new ArrayList<>(all);
+        Collections.reverse(reversed);
+        UserFilter filter = new UserFilter("Stu", false, false);
+
+        assertEquals(all, namesAfter("", filter, "name", all.size()));
+        assertEquals(reversed, namesAfter("", filter, "-name", all.size()));
+        assertEquals(all.subList(4, 8), namesAfter("stu11", filter, "name", all.size()));
+        assertEquals(reversed.subList(4, 8), namesAfter("stu11", filter, "-name", all.size()));
+        assertEquals(List.of(), namesAfter("A", filter, "-name", all.size()));
+
+        radius.query("UPDATE understudy_user SET note = 'staff'");
+        assertEquals(7, users.list(filter, SortOrder.of("name"), "", 1).total());
+        users.delete("stu");
+        assertEquals(6, users.list(filter, SortOrder.of("name"), "", 1).total());
+    }
+
+    @Test
+    void aSearchLeavesOutVouchersOnlyIfAsked() throws Exception {
+        radius.query(
+                "INSERT INTO radcheck (username, attribute, op, value) SELECT unnest(ARRAY['v1-0001',"
+                        + " 'v1-guest']), 'Cleartext-Password', ':=', 'x';"
+                        + " INSERT INTO understudy_voucher_batch (plan, size, created, creator)"
+                        + " VALUES ('day', 1, now(), 'ann');"
+                        + " INSERT INTO understudy_voucher SELECT username, lastval(), id"
+                        + " FROM radcheck WHERE username = 'v1-0001'");
+        UserFilter without = new UserFilter("v1", false, false, "", UserFilter.State.ANY, true);
+
+        assertEquals(List.of("v1-guest"), namesAfter("", without, "name", 1));
+        assertEquals(
+                List.of("v1-0001", "v1-guest"),
+                namesAfter("", new UserFilter("v1", false, false), "name", 2));
+    }
+
+    /** Reads all pages from a cursor on, and checks the total of each. */
+    private List<String> namesAfter(String cursor, UserFilter filter, String order, int total)
+            throws ServiceException {
+        List<String> names = new ArrayList<>();
+        String after = cursor;
+        do {
+            NetworkUsers page = users.list(filter, SortOrder.of(order), after, 3);
+            assertEquals(total, page.total());
+            page.users().forEach(user -> names.add(user.name()));
+            after = page.next();
+        } while (!after.isEmpty() && names.size() <= total);
+        return names;
     }
 
     @Test

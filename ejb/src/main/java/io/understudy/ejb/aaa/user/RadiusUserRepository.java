@@ -62,6 +62,20 @@ public class RadiusUserRepository {
                 : load(names).stream().filter(stored -> stored.user().exists()).toList();
     }
 
+    /**
+     * Returns the users of a page. Without statistics, as after an import, the planner would take
+     * 50 names for a quarter of all rows and scan the tables.
+     */
+    List<StoredUser> findAll(NamePage page) throws ServiceException {
+        Jdbc.run(
+                entityManager,
+                connection -> {
+                    UserSearch.preferIndexOrder(connection);
+                    return null;
+                });
+        return findAll(page.names());
+    }
+
     /** Returns the matching names that sort after {@code after}. */
     public NamePage search(UserFilter filter, SortOrder order, String after, int limit)
             throws ServiceException {
@@ -87,13 +101,15 @@ public class RadiusUserRepository {
                                     ? vouchers.get(entityManager, UserSearch::countVouchers)
                                     : 0));
         }
-        List<String> byName =
-                filter.isTextOnly()
-                        ? allNames.get(entityManager, UserNames::read).candidates(filter.text())
-                        : List.of();
+        if (filter.isTextOnly()) {
+            UserNames names = allNames.get(entityManager, UserNames::read);
+            return Jdbc.run(
+                    entityManager,
+                    connection -> names.search(connection, filter, order, after, limit));
+        }
         return Jdbc.run(
                 entityManager,
-                connection -> UserSearch.page(connection, filter, byName, order, after, limit));
+                connection -> UserSearch.page(connection, filter, order, after, limit));
     }
 
     /** Fails unless there is room for one more user. */

@@ -42,7 +42,7 @@ public class RadiusUserService {
         Function<StoredUser, NetworkUser> view = viewer();
         RadiusUserRepository.NamePage page = users.search(filter, order, after, limit);
         return new NetworkUsers(
-                users.findAll(page.names()).stream().map(view).toList(),
+                users.findAll(page).stream().map(view).toList(),
                 page.total(),
                 page.names().size() < limit ? "" : page.names().get(limit - 1));
     }

@@ -52,21 +52,6 @@ final class UserSearch {
                 OR username = ANY (?)
             """;
 
-    /**
-     * The candidates of a text search: by name, by the spelling of a MAC address, and by note or
-     * sponsor.
-     */
-    private static final String CONTAINING =
-            """
-            WITH other AS (SELECT username FROM understudy_user
-                    WHERE position(lower(?) IN lower(concat_ws(' ', username, note, host))) > 0)
-            SELECT unnest(?::text[] || ?::text[]) AS username
-            UNION SELECT username FROM other WHERE username IN (%s)
-            """
-                    .formatted(
-                            "SELECT username FROM radcheck UNION ALL SELECT username FROM radreply"
-                                    + " UNION ALL SELECT username FROM radusergroup");
-
     private static final String PAGE =
             """
             WITH names AS (%s)
@@ -100,7 +85,7 @@ final class UserSearch {
     }
 
     /** The table is missing until the daemon of an upgraded node has created it. */
-    private static String vouchers(Connection connection) throws SQLException {
+    static String vouchers(Connection connection) throws SQLException {
         return BoundSql.number(connection, "SELECT count(to_regclass('understudy_voucher'))") == 0
                 ? "SELECT ''::text AS username WHERE false"
                 : "SELECT v.username FROM understudy_voucher v JOIN radcheck c ON c.id = v.code_row";
@@ -142,20 +127,10 @@ final class UserSearch {
                         + " SET LOCAL enable_hashagg = DEFAULT");
     }
 
-    /**
-     * Finds one page and counts all matches, in one pass.
-     *
-     * @param byName from {@link UserNames#candidates}, if the text is the only criterion
-     */
+    /** Finds one page and counts all matches, in one pass. The filter has more than a text. */
     static RadiusUserRepository.NamePage page(
-            Connection connection,
-            UserFilter filter,
-            List<String> byName,
-            SortOrder order,
-            String after,
-            int limit)
+            Connection connection, UserFilter filter, SortOrder order, String after, int limit)
             throws SQLException {
-        String names;
         List<Object> values = new ArrayList<>();
         String text = filter.text();
         List<String> spellings = UserIndexes.spellings(connection, List.of(text));
@@ -164,13 +139,7 @@ final class UserSearch {
         if (filter.guests() || filter.unverified()) {
             preferIndexOrder(connection);
         }
-        List<String> sets = candidates(connection, filter, values);
-        if (sets.isEmpty()) {
-            names = CONTAINING;
-            values.addAll(List.of(text, byName, spellings));
-        } else {
-            names = String.join(" INTERSECT ", sets);
-        }
+        String names = String.join(" INTERSECT ", candidates(connection, filter, values));
         if (filter.withoutVouchers()) {
             names = "SELECT username FROM (" + names + ") n WHERE " + noVoucher(connection);
         }
