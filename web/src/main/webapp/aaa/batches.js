@@ -4,7 +4,7 @@ import { h } from "../page/dom.js";
 import { list } from "../page/list.js";
 import { day, link } from "../page/listing.js";
 import { sortBy } from "../page/sortkey.js";
-import { number, t } from "../page/text.js";
+import { caller, number, t } from "../page/text.js";
 
 /** @typedef {{id: number, plan: string, title: string | null, count: number, expires: string | null, created: string, creator: string}} Batch */
 
@@ -22,7 +22,7 @@ export function batchList(batches, more) {
       ["voucher.batch", (one) => sortBy(one.id, link("aaa/vouchers", { batch: one.id }, batchName(one)))],
       ["voucher.plan", (one) => link("aaa/plan", { name: one.plan }, one.plan)],
       ["voucher.count", (one) => number(one.count)],
-      ["voucher.created", (one) => sortBy(one.created, day(one.created), " ", h("small", {}, one.creator))],
+      ["voucher.created", (one) => sortBy(one.created, day(one.created), " ", h("small", {}, caller(one.creator)))],
       ["voucher.expires", (one) => one.expires ? day(one.expires) : "–"],
     ],
   });

@@ -1,11 +1,11 @@
 // IP pools with their use, and the forms that change them.
 
-import { closeButton, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { field, form, query, send } from "../page/form.js";
 import { list } from "../page/list.js";
-import { button, get, small, table } from "../page/listing.js";
+import { button, link, small } from "../page/listing.js";
 import { may } from "../page/me.js";
+import { objectBar } from "../page/tabs.js";
 import { number, t } from "../page/text.js";
 import { valueOf } from "./limits.js";
 
@@ -26,21 +26,20 @@ export function poolsCard(pools) {
   return list({
     name: "pools", title: "pool.title", rows: pools, empty: "pool.none", actions: change && [button("pool.add", "add-range", "", "main")],
     columns: [
-      ["aaa.name", (one) => one.name],
+      ["aaa.name", ({ name }) => link("aaa/quotas", { pool: name }, name)],
       ["pool.ranges", (/** @type {Pool} */ one) => one.ranges.map((range) => h("div", { class: "mono" }, range))], ["pool.use", use],
     ],
-    menu: ({ name }) => [button("pool.leases", "leases", name),
-      change && [button("pool.add-range", "add-range", name), button("pool.remove", "remove-range", name)]],
+    menu: change && (({ name }) => [button("pool.add-range", "add-range", name), button("pool.remove", "remove-range", name)]),
   });
 }
 
-/** @param {string} name */
-export async function showLeases(name) {
-  /** @type {Lease[]} */
-  const leases = await get("aaa/pools/leases", { name });
-  openDialog([h("h2", {}, t("pool.leases-of", { name })), leases.length === 1000 && small(t("pool.first-leases")),
-    table(leases, "pool.no-leases", ["pool.address", (/** @type {Lease} */ one) => one.address], ["quota.user", (/** @type {Lease} */ one) => one.user],
-      ["quota.state", (/** @type {Lease} */ one) => t(`pool.${one.state}`)]), closeButton()], () => {});
+/** @param {Lease[]} leases */
+export function leaseList(leases) {
+  return [objectBar("quotas.html#pools", "pool.title"), list({
+    name: "leases", title: "pool.leases", rows: leases, key: (one) => one.address, empty: "pool.no-leases",
+    about: leases.length === 1000 && t("pool.first-leases"),
+    columns: [["pool.address", (one) => one.address], ["quota.user", ({ user }) => user && link("aaa/user", { name: user }, user)], ["quota.state", (one) => t(`pool.${one.state}`)]],
+  })];
 }
 
 /**

@@ -1,24 +1,29 @@
-// The lists of groups and of IP pools.
+// The lists of groups and of IP pools, and the leases of one pool.
 
 import { query } from "../page/form.js";
 import { list } from "../page/list.js";
-import { attempt, button, get, link, openListing, reload } from "../page/listing.js";
+import { button, get, link, openListing, reload } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { tabs } from "../page/tabs.js";
 import { number, t } from "../page/text.js";
 import { parameter } from "../page/urlstate.js";
 import { GROUP_FACTS, groupButtons, readGroups } from "./groups.js";
-import { addRange, poolsCard, removeRange, showLeases } from "./pools.js";
+import { addRange, leaseList, poolsCard, removeRange } from "./pools.js";
 
 if (parameter("name")) {
   location.replace(`${query("user.html", { name: parameter("name") })}#usage`);
 }
 
-/** @type {{ groups: import("./groups.js").Group[], pools: import("./pools.js").Pool[] }} */
-const model = { groups: [], pools: [] };
+/** @type {{ groups: import("./groups.js").Group[], pools: import("./pools.js").Pool[], leases: import("./pools.js").Lease[] }} */
+const model = { groups: [], pools: [], leases: [] };
+const pool = parameter("pool");
 
 async function read() {
-  [model.groups, model.pools] = await Promise.all([readGroups(), get("aaa/pools")]);
+  if (pool) {
+    model.leases = await get("aaa/pools/leases", { name: pool });
+  } else {
+    [model.groups, model.pools] = await Promise.all([readGroups(), get("aaa/pools")]);
+  }
 }
 
 function groupList() {
@@ -31,10 +36,9 @@ function groupList() {
 }
 
 openListing({
-  title: "quota.page", needs: "aaa.read", read,
-  contents: () => tabs(["groups", "quota.groups", groupList()], ["pools", "pool.title", poolsCard(model.pools)]),
+  title: pool ? () => t("pool.leases-of", { name: pool }) : "quota.page", needs: "aaa.read", read,
+  contents: () => pool ? leaseList(model.leases) : tabs(["groups", "quota.groups", groupList()], ["pools", "pool.title", poolsCard(model.pools)]),
   clicks: {
-    "leases": (name) => attempt(() => showLeases(name)),
     "add-range": (name) => addRange(name, reload),
     "remove-range": (name) => removeRange(name, reload),
   },

@@ -27,7 +27,7 @@ async function read() {
 
 function contents() {
   const change = may("aaa.users.change");
-  return tabs(["list", "dashboard.users", [
+  return tabs(["list", "policy.list-users", [
     userList(users, model.groups, {
       empty: "aaa.no-users",
       actions: change && [button("aaa.add", "add-user", "", "main"), button("aaa.guest", "guest"), button("aaa.export", "export")],

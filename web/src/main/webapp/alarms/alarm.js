@@ -1,6 +1,6 @@
 // An alarm as the node lists it, and its parts that several pages show.
 
-import { minute, t } from "../page/text.js";
+import { caller, minute, t } from "../page/text.js";
 
 /**
  * @typedef {{ key: string, text: string, values: Record<string, string> }} Sentence
@@ -35,5 +35,5 @@ export function stateText({ state, hiddenBy, node, note }) {
   if (hiddenBy) {
     return t(hiddenBy === "node-offline" ? "alarms.offline" : "alarms.HIDDEN", { code: hiddenBy, node });
   }
-  return note && `${t(`alarms.${state}`, { by: note.by, time: minute(note.until ?? note.time) })} ${note.comment}`.trim();
+  return note && `${t(`alarms.${state}`, { by: caller(note.by), time: minute(note.until ?? note.time) })} ${note.comment}`.trim();
 }

@@ -3,10 +3,9 @@
 import { withCommands } from "../page/command.js";
 import { drawn } from "../page/copychart.js";
 import { h } from "../page/dom.js";
+import { list } from "../page/list.js";
 import { mark, small } from "../page/listing.js";
 import { may } from "../page/me.js";
-import { cell, head } from "../page/parts.js";
-import { sortable } from "../page/sorting.js";
 import { sortBy } from "../page/sortkey.js";
 import { both, clock, t } from "../page/text.js";
 import { button } from "./sections.js";
@@ -55,19 +54,14 @@ function contentCheck({ contentCheck: check, kind, instance }) {
 
 /**
  * @param {Store} store
- * @param {number} start
  * @param {boolean} busy
  */
-function row(store, start, busy) {
-  const { instance, name, kind, backedUp, gap, windows } = store;
-  return h("tr", { "data-key": nameOf(store) },
-    cell("clusterbackup.store", name.replace(/^files:/, ""), small(`${instance} · ${t(`clusterbackup.kind-${kind}`)}`)),
-    cell("clusterbackup.backed-up", backedUp ? sortBy(backedUp, mark("good", both(backedUp))) : [mark("warn", t("clusterbackup.not-covered")), h("p", {}, withCommands(gap))]),
-    cell("clusterbackup.windows", windows.length > 0 ? sortBy(windows[0].from, timeline(windows, start)) : small(t("clusterbackup.no-window"))),
-    cell("clusterbackup.standby", contentCheck(store)),
-    may("backup.manage") && cell("clusterbackup.actions", h("div", { class: "deeds" },
-      isReplicated(store) && button("restore", "clusterbackup.recover-open", { class: "small", value: nameOf(store), disabled: busy || (!backedUp && windows.length === 0) }),
-      kind !== "COLD" && button("compare", "clusterbackup.compare", { class: "small quiet", value: instance, disabled: busy }))));
+function storeButtons(store, busy) {
+  const { instance, kind, backedUp, windows } = store;
+  return [
+    isReplicated(store) && button("restore", "clusterbackup.recover-open", { value: nameOf(store), disabled: busy || (!backedUp && windows.length === 0) }),
+    kind !== "COLD" && button("compare", "clusterbackup.compare", { class: "quiet", value: instance, disabled: busy }),
+  ];
 }
 
 /** @param {Status} status */
@@ -86,12 +80,18 @@ function drill({ lastDrill }) {
 export function coverageCard(status, busy) {
   const { stores, offSite, lastSuccess } = status;
   const start = Math.min(...stores.flatMap(({ windows }) => windows.map(({ from }) => Date.parse(from))));
-  const columns = ["store", "backed-up", "windows", "standby", ...may("backup.manage") ? ["actions"] : []].map((name) => `clusterbackup.${name}`);
-  return h("section", { class: "card coverage", "data-key": "coverage", "aria-label": t("clusterbackup.coverage") },
-    h("h2", {}, t("clusterbackup.coverage")),
-    stores.length > 0 && sortable(h("table", {}, head(...columns), h("tbody", {}, stores.map((store) => row(store, start, busy))))),
-    h("p", { class: "proof" },
-      offSite ? mark("good", t("clusterbackup.off-site-at", { target: offSite })) : mark("warn", t("clusterbackup.no-off-site")),
-      drill(status),
-      may("backup.manage") && button("drill", "clusterbackup.drill-open", { class: "small quiet", disabled: busy || !lastSuccess })));
+  return list({
+    name: "coverage", title: "clusterbackup.coverage", titled: true, kind: "coverage", rows: stores, key: nameOf, describe: nameOf,
+    actions: may("backup.manage") && [button("drill", "clusterbackup.drill-open", { class: "quiet", disabled: busy || !lastSuccess })],
+    columns: [
+      ["clusterbackup.store", ({ instance, name, kind }) => [name.replace(/^files:/, ""), small(`${instance} · ${t(`clusterbackup.kind-${kind}`)}`)]],
+      ["clusterbackup.backed-up", ({ backedUp, gap }) => backedUp ? sortBy(backedUp, mark("good", both(backedUp)))
+        : [mark("warn", t("clusterbackup.not-covered")), h("p", {}, withCommands(gap))]],
+      ["clusterbackup.windows", ({ windows }) => windows.length > 0 ? sortBy(windows[0].from, timeline(windows, start)) : small(t("clusterbackup.no-window"))],
+      ["clusterbackup.standby", contentCheck],
+    ],
+    menu: may("backup.manage") && ((store) => storeButtons(store, busy)),
+    footer: h("p", { class: "proof" },
+      offSite ? mark("good", t("clusterbackup.off-site-at", { target: offSite })) : mark("warn", t("clusterbackup.no-off-site")), drill(status)),
+  });
 }

@@ -4,12 +4,12 @@ import { h, morph } from "../page/dom.js";
 import { save } from "../page/form.js";
 import { complaints, openPage, readUntilAnswered, refused } from "../page/frame.js";
 import { ask } from "../page/node.js";
-import { sortable } from "../page/sorting.js";
 import { sortBy } from "../page/sortkey.js";
-import { message, number, t } from "../page/text.js";
+import { message, t } from "../page/text.js";
+import { parameter, setParameters } from "../page/urlstate.js";
 import { createChart } from "./chart.js";
-import { dateAndTime, formatTime, hint, state, table } from "./format.js";
-import { downtimeChart, downtimeTable, instanceTable, outageTable, reportPath, serviceTable, summary } from "./uptime.js";
+import { dateAndTime, formatTime, hint, state } from "./format.js";
+import { downtimeChart, downtimeTable, instanceList, outageLists, reportList, reportPath, serviceList, summary } from "./uptime.js";
 
 /** @typedef {import("./uptime.js").Report} Report */
 
@@ -23,7 +23,7 @@ function recentMonths() {
     new Date(Date.UTC(now.getFullYear(), now.getMonth() - back)).toISOString().slice(0, 7));
 }
 
-const linked = new URLSearchParams(location.search).get("month") ?? "";
+const linked = parameter("month");
 const model = {
   month: /^\d{4}-(0[1-9]|1[0-2])$/.test(linked) ? linked : recentMonths()[0],
   cluster: "",
@@ -50,32 +50,20 @@ function toolbar() {
 }
 
 /** @param {Report} report */
-function verificationTable({ verifications }) {
-  return verifications.length === 0 ? hint(t("availability.no-verifications"))
-    : table(["dashboard.time", "availability.backup", "availability.node", "availability.result"], verifications.map((one) => [
-      sortBy(one.time, dateAndTime(one.time)), [h("div", {}, one.instance ?? t("dashboard.cluster-backup")), hint(one.backup)], one.node,
-      [one.passed ? state("good", t("availability.passed")) : state("alarm", t("availability.failed")), one.problem && hint(message(one))],
-    ]));
+function verificationList({ verifications, verificationCount }) {
+  return reportList("verifications", verifications, {
+    total: verificationCount, empty: "availability.no-verifications",
+    columns: [
+      ["dashboard.time", (one) => sortBy(one.time, dateAndTime(one.time))],
+      ["availability.backup", (one) => [h("div", {}, one.instance ?? t("dashboard.cluster-backup")), hint(one.backup)]], ["availability.node", (one) => one.node],
+      ["availability.result", (one) => [one.passed ? state("good", t("availability.passed")) : state("alarm", t("availability.failed")), one.problem && hint(message(one))]],
+    ],
+  });
 }
 
 /** @param {Report} report */
-function sections(report) {
-  /**
-   * @param {string} name
-   * @param {HTMLElement} content
-   * @param {number} omitted
-   */
-  const section = (name, content, omitted) => h("section", { id: `report-${name}`, class: "card dash-panel" },
-    h("h2", {}, t(`availability.${name}`)), omitted > 0 ? [content, hint(t("availability.omitted", { number: number(omitted) }))] : sortable(content));
-  return [
-    report.instances.length > 0 && section("instances", instanceTable(report), 0),
-    report.services.length > 0 && section("services", serviceTable(report), 0),
-    section("outages", outageTable(report), report.outageCount - report.outages.length),
-    report.serviceOutages.length > 0 && section("service-outages", outageTable({ ...report, outages: report.serviceOutages }),
-      report.services.reduce((sum, one) => sum + one.outages, 0) - report.serviceOutages.length),
-    section("verifications", verificationTable(report), report.verificationCount - report.verifications.length),
-  ];
-}
+const sections = (report) => [
+  report.instances.length > 0 && instanceList(report), report.services.length > 0 && serviceList(report), outageLists(report), verificationList(report)];
 
 function draw() {
   const { report } = model;
@@ -112,7 +100,7 @@ async function exportCsv() {
 page.addEventListener("change", (/** @type {Event} */ { target }) => {
   if (target instanceof HTMLSelectElement) {
     Object.assign(model, { month: target.value, report: null, problem: null });
-    history.replaceState(null, "", `?month=${model.month}`);
+    setParameters({ month: model.month });
     draw();
     load();
   }

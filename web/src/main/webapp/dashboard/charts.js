@@ -11,7 +11,7 @@ import { sortBy } from "../page/sortkey.js";
 import { bytes, clock, number, t, word } from "../page/text.js";
 import { parameter, setParameters } from "../page/urlstate.js";
 import { createChart } from "./chart.js";
-import { dayAndTime, foldedValues, labelledTable, timeOfDay } from "./format.js";
+import { chartTable, dayAndTime, timeOfDay } from "./format.js";
 import { instancesOf } from "./health.js";
 import { hostCharts } from "./hosts.js";
 
@@ -103,9 +103,11 @@ function chartCard(chart, position) {
     document.querySelector(`#${id}:empty`)?.append(canvases[position].element);
     canvases[position].draw(chart);
   });
+  const rows = [...labels.keys()].filter((i) => series.some(({ values }) => values[i] !== null));
+  /** @type {import("../page/table.js").Column[]} */
+  const columns = series.map(({ label, values }) => [{ text: label }, (i) => values[i] === null ? "–" : format(values[i])]);
   return h("section", { class: "card dash-panel" }, h("h2", {}, description), h("div", { id, "data-key": id, "data-slot": true }),
-    foldedValues(labelledTable([t("dashboard.time"), ...series.map((one) => one.label)], labels.flatMap((time, i) =>
-      series.some(({ values }) => values[i] !== null) ? [[time, ...series.map(({ values: { [i]: value } }) => value === null ? "–" : format(value))]] : []))));
+    chartTable({ rows, columns: [["dashboard.time", (i) => labels[i]], ...columns] }));
 }
 
 function contents() {

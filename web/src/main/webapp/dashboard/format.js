@@ -1,17 +1,9 @@
-// Tables, states and times, as the dashboard and the availability report show them.
+// Tiles, states and times, as the dashboard and the availability report show them.
 
 import { h } from "../page/dom.js";
-import { cell, head, sign } from "../page/parts.js";
+import { sign } from "../page/parts.js";
+import { table } from "../page/table.js";
 import { number, t } from "../page/text.js";
-
-/**
- * @param {string[]} columns keys of the headings
- * @param {unknown[][]} rows
- */
-export function table(columns, rows) {
-  return h("table", {}, head(...columns),
-    h("tbody", {}, rows.map((row) => h("tr", {}, row.map((value, i) => cell(columns[i], value))))));
-}
 
 const TILE_ROWS = 2;
 
@@ -27,25 +19,10 @@ export function tileRows(rows) {
 
 /**
  * Returns the values of a chart as a folded table.
- * @param {string[]} columns
- * @param {unknown[][]} rows
+ * @param {import("../page/table.js").TableOptions} options
  */
-export function chartTable(columns, rows) {
-  return foldedValues(table(columns, rows));
-}
-
-/** @param {unknown} values the table of a chart */
-export function foldedValues(values) {
-  return h("details", { "data-key": "values" }, h("summary", {}, t("dashboard.as-table")), values);
-}
-
-/**
- * @param {string[]} headings as they are shown
- * @param {unknown[][]} rows
- */
-export function labelledTable(headings, rows) {
-  return h("table", {}, h("thead", {}, h("tr", {}, headings.map((text) => h("th", { scope: "col" }, text)))),
-    h("tbody", {}, rows.map((cells) => h("tr", {}, cells.map((value, i) => h("td", { "data-label": headings[i] }, h("div", {}, value)))))));
+export function chartTable(options) {
+  return h("details", { "data-key": "values" }, h("summary", {}, t("dashboard.as-table")), table(options));
 }
 
 /**

@@ -2,8 +2,9 @@
 
 import { h } from "../page/dom.js";
 import { stoppedTone } from "../page/situation.js";
+import { table } from "../page/table.js";
 import { bytes, duration, message, number, t, word } from "../page/text.js";
-import { hint, labelledTable, state, tileRows } from "./format.js";
+import { hint, state, tileRows } from "./format.js";
 
 /**
  * @typedef {{ name: string, node: string, condition: string, critical: boolean, byHand: boolean, mode: string | null, problem: string | null }} Service
@@ -109,7 +110,9 @@ export function healthTable(cluster) {
     return hint(t("dashboard.no-services"));
   }
   const { shown, more } = worstRows(rows);
-  return [labelledTable([t("dashboard.service"), ...nodes], shown), more];
+  /** @type {import("../page/table.js").Column[]} */
+  const columns = nodes.map((node, i) => [{ text: node }, (cells) => cells[i + 1]]);
+  return [table({ rows: shown, columns: [["dashboard.service", (cells) => cells[0]], ...columns] }), more];
 }
 
 /**

@@ -1,9 +1,10 @@
 // The parts of an availability report, shared by the dashboard and the report's page.
 
 import { h } from "../page/dom.js";
+import { list } from "../page/list.js";
 import { sortBy } from "../page/sortkey.js";
 import { number, t, word } from "../page/text.js";
-import { chartTable, dateAndTime, dayAndTime, hint, shortDate, span, state, table } from "./format.js";
+import { chartTable, dateAndTime, dayAndTime, hint, shortDate, span, state } from "./format.js";
 
 /**
  * @typedef {object} Uptime
@@ -116,28 +117,40 @@ export function downtimeChart(report) {
   };
 }
 
-const UPTIME_COLUMNS = ["availability.percent", "availability.up", "availability.down", "availability.unknown"];
-
-/** @param {Uptime} uptime */
-const uptimeCells = (uptime) => [sortBy(uptime.percent, percent(uptime)),
-  ...[uptime.upMillis, uptime.downMillis, uptime.unknownMillis].map((millis) => sortBy(millis, span(millis)))];
+/** @type {import("../page/table.js").Column[]} */
+const UPTIME_COLUMNS = [
+  ["availability.percent", ({ uptime }) => sortBy(uptime.percent, percent(uptime))],
+  ["availability.up", ({ uptime }) => sortBy(uptime.upMillis, span(uptime.upMillis))],
+  ["availability.down", ({ uptime }) => sortBy(uptime.downMillis, span(uptime.downMillis))],
+  ["availability.unknown", ({ uptime }) => sortBy(uptime.unknownMillis, span(uptime.unknownMillis))],
+];
 
 /** @param {Report} report */
 export function downtimeTable(report) {
-  const parts = recordedParts(report);
-  return parts.length > 0 && chartTable(["availability.date", ...UPTIME_COLUMNS], parts.map((one) => [one.label, ...uptimeCells(one.uptime)]));
+  const rows = recordedParts(report);
+  return rows.length > 0 && chartTable({ rows, columns: [["availability.date", (one) => one.label], ...UPTIME_COLUMNS] });
+}
+
+/**
+ * @param {string} name
+ * @param {import("../page/pagedrows.js").Row[]} rows
+ * @param {Omit<import("../page/list.js").Options, "name" | "title" | "rows">} options `total` includes the rows that are only in the export
+ */
+export function reportList(name, rows, options) {
+  const omitted = (options.total ?? 0) - rows.length;
+  return list({ name, title: `availability.${name}`, titled: true, rows, about: omitted > 0 && t("availability.omitted", { number: number(omitted) }), ...options });
 }
 
 /** @param {Report} report */
-export function serviceTable({ services }) {
-  return table(["availability.service", ...UPTIME_COLUMNS, "availability.outages"],
-    services.map((one) => [`${one.instance} / ${serviceName(one.service)}`, ...uptimeCells(one.uptime), number(one.outages)]));
+export function serviceList({ services }) {
+  return reportList("services", services, { columns: [
+    ["availability.service", (one) => `${one.instance} / ${serviceName(one.service)}`], ...UPTIME_COLUMNS, ["availability.outages", (one) => number(one.outages)]] });
 }
 
 /** @param {Report} report */
-export function instanceTable({ instances }) {
-  return table(["dashboard.instance", ...UPTIME_COLUMNS, "availability.outages"],
-    instances.map((one) => [one.instance, ...uptimeCells(one.uptime), one.uptime.percent === null ? "–" : number(one.outages)]));
+export function instanceList({ instances }) {
+  return reportList("instances", instances, { columns: [
+    ["dashboard.instance", (one) => one.instance], ...UPTIME_COLUMNS, ["availability.outages", (one) => one.uptime.percent === null ? "–" : number(one.outages)]] });
 }
 
 /** @param {Outage} outage */
@@ -147,13 +160,18 @@ function cause(outage) {
   return [why, move].filter(Boolean).map((text) => h("div", {}, text));
 }
 
+/** @type {import("../page/table.js").Column[]} */
+const OUTAGE_COLUMNS = [
+  ["availability.start", (one) => sortBy(one.from, dateAndTime(one.from))],
+  ["dashboard.instance", (one) => [one.instance, one.services.length > 0 && hint(one.services.map(serviceName).join(", "))]],
+  ["availability.duration", (one) => [sortBy(one.millis, span(one.millis)), one.to === null && h("div", {}, state("alarm", t("availability.ongoing")))]],
+  ["availability.cause", cause],
+];
+
 /** @param {Report} report */
-export function outageTable({ outages, total }) {
-  if (outages.length === 0) {
-    return hint(t(total.percent === null ? "availability.no-records" : "availability.no-outages"));
-  }
-  return table(["availability.start", "dashboard.instance", "availability.duration", "availability.cause"], outages.map((one) => [
-    sortBy(one.from, dateAndTime(one.from)), [one.instance, one.services.length > 0 && hint(one.services.map(serviceName).join(", "))],
-    [sortBy(one.millis, span(one.millis)), one.to === null && h("div", {}, state("alarm", t("availability.ongoing")))], cause(one),
-  ]));
+export function outageLists({ outages, outageCount, services, serviceOutages, total }) {
+  return [
+    reportList("outages", outages, { columns: OUTAGE_COLUMNS, total: outageCount, empty: total.percent === null ? "availability.no-records" : "availability.no-outages" }),
+    serviceOutages.length > 0 && reportList("service-outages", serviceOutages, { columns: OUTAGE_COLUMNS, total: services.reduce((sum, one) => sum + one.outages, 0) }),
+  ];
 }

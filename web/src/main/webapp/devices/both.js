@@ -5,13 +5,12 @@ import { h, morph } from "../page/dom.js";
 import { $, form, query, send } from "../page/form.js";
 import { loadState, openPage, pause, readUntilAnswered, refused } from "../page/frame.js";
 import { list } from "../page/list.js";
-import { link } from "../page/listing.js";
+import { link, mark } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { ask, isSignedIn } from "../page/node.js";
-import { cell, head, sign } from "../page/parts.js";
-import { sortableIfComplete } from "../page/sorting.js";
+import { sign } from "../page/parts.js";
 import { sortBy } from "../page/sortkey.js";
-import { minute, number, t } from "../page/text.js";
+import { caller, minute, number, t } from "../page/text.js";
 import { findings, offerSchemes, onSchemeChosen, warningsOf } from "./findings.js";
 import { jobCard, jobTitle } from "./job.js";
 import { state } from "./words.js";
@@ -64,17 +63,17 @@ function headline() {
 
 function differences() {
   const groups = model.drift.groups;
-  return h("section", { class: "card", "data-key": "preview", "aria-label": t("devices.preview") },
-    h("h2", {}, t("devices.preview"), " ", h("small", {}, t("devices.preview-why"))),
-    groups.length > 1 && h("p", { class: "deeds" }, groups.map((one) =>
-      h("a", { href: query("both.html", { group: one.name }), "aria-current": one.name === model.of && "true" }, t("devices.group-to-do", { group: one.name, count: number(toDo(one)), all: number(one.devices) })))),
-    model.devices.length === 0 ? h("p", {}, t("devices.nothing-differs")) : sortableIfComplete(h("table", {},
-      head("devices.name", "devices.state", "devices.difference", "devices.back"),
-      h("tbody", {}, model.devices.map((one) => h("tr", { "data-key": `d${one.id}` },
-        cell("devices.name", h("a", { href: query("device.html", { id: one.id }) }, one.name), h("div", { class: "label mono" }, one.address)), cell("devices.state", state(one)),
-        cell("devices.difference", one.state === "TROUBLE" ? offerSchemes(one) || "–" : findings(one)),
-        cell("devices.back", one.state === "TROUBLE" ? "–" : t(one.check.returnsByItself ? "devices.back-itself" : "devices.back-reached")))))), model.total),
-    model.total > model.devices.length && h("p", {}, h("a", { href: query("inventory.html", { group: model.of }) }, t("devices.all-of-them", { count: number(model.total) }))));
+  return list({
+    name: "preview", title: "devices.preview", titled: true, kind: "compliance", rows: model.devices, total: model.total, empty: "devices.nothing-differs",
+    about: [t("devices.preview-why"), groups.length > 1 && h("p", { class: "deeds" }, groups.map((one) =>
+      h("a", { href: query("both.html", { group: one.name }), "aria-current": one.name === model.of && "true" }, t("devices.group-to-do", { group: one.name, count: number(toDo(one)), all: number(one.devices) }))))],
+    columns: [
+      ["devices.name", (one) => [h("a", { href: query("device.html", { id: one.id }) }, one.name), h("div", { class: "label mono" }, one.address)]], ["devices.state", state],
+      ["devices.difference", (one) => one.state === "TROUBLE" ? offerSchemes(one) || "–" : findings(one, "NO_AUTOMATIC_ROLLBACK")],
+      ["devices.back", (one) => one.state === "TROUBLE" ? "–" : one.check.returnsByItself ? t("devices.back-itself") : mark("warn", t("devices.back-reached"))],
+    ],
+    footer: model.total > model.devices.length && h("p", {}, link("devices/inventory", { group: model.of }, t("devices.all-of-them", { count: number(model.total) }))),
+  });
 }
 
 function history() {
@@ -82,7 +81,7 @@ function history() {
     name: "jobs", title: "devices.history", titled: true, rows: model.jobs,
     columns: [
       ["devices.when", (one) => sortBy(one.made, minute(one.made))], ["devices.what", (one) => link("devices/both", { job: one.id }, jobTitle(one))],
-      ["devices.who", (one) => one.who || t("devices.by-itself")],
+      ["devices.who", (one) => caller(one.who) || t("devices.by-itself")],
       ["devices.result", (one) => t(one.ended ? "devices.ended" : "devices.under-way", { good: number(one.good), failed: number(one.failed), left: number(one.left) })],
     ],
   });
@@ -96,11 +95,12 @@ const enterable = () => model.drift.strangers.filter((one, i, all) =>
 function strangers() {
   const all = model.drift.strangers;
   const able = enterable().length;
-  return all.length > 0 && h("section", { class: "card", "data-key": "strangers", "aria-label": t("devices.strangers") },
-    h("h2", {}, t("devices.strangers"), " ", h("small", {}, number(all.length))),
-    h("p", { class: "label" }, t("devices.strangers-why")),
-    h("ul", { class: "rows" }, all.slice(0, 10).map((one) => h("li", {}, one.name, " ", h("small", { class: "mono" }, one.address)))),
-    able > 0 && may("devices.change") && h("p", { class: "actions" }, h("button", { type: "button", "data-what": "enter" }, t("devices.enter", { count: number(able) }))));
+  return all.length > 0 && list({
+    name: "strangers", title: "devices.strangers", titled: true, rows: all.slice(0, 10), total: all.length, key: (one) => `${one.name} ${one.address}`,
+    about: t("devices.strangers-why"),
+    actions: [able > 0 && may("devices.change") && h("button", { type: "button", "data-what": "enter" }, t("devices.enter", { count: number(able) }))],
+    columns: [["devices.name", (one) => one.name], ["devices.address", (one) => h("span", { class: "mono" }, one.address)]],
+  });
 }
 
 function contents() {

@@ -8,7 +8,7 @@ import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { sortBy } from "../page/sortkey.js";
 import { objectBar, tabs } from "../page/tabs.js";
-import { minute, t } from "../page/text.js";
+import { caller, minute, t } from "../page/text.js";
 import { setParameters } from "../page/urlstate.js";
 import { deviceButtons, onDeviceButtons, readCatalogue } from "./deviceform.js";
 import { findings, offerSchemes, onSchemeChosen, warningsOf } from "./findings.js";
@@ -88,7 +88,7 @@ function versions() {
     columns: [
       ["devices.version", (one) => String(one.id)], ["devices.when", (one) => sortBy(one.taken, minute(one.taken))],
       ["devices.reason", (one) => [t(`devices.reason-${one.reason}`), " ", !one.changed && h("small", {}, t("devices.unchanged"))]],
-      ["devices.who", (one) => one.who || t("devices.nightly")],
+      ["devices.who", (one) => caller(one.who) || t("devices.nightly")],
     ],
     menu: may("devices.history") && ((one) => [button("text", one), one.changed && button("diff", one)]),
   });

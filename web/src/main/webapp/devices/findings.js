@@ -19,11 +19,15 @@ function warningText(warning) {
   return has(key) ? t(key, warning.values) : warning.words;
 }
 
-/** Returns the differences, the warnings and the commands of a device's last check. @param {Device} device */
-export function findings({ id, check }) {
+/**
+ * Returns the differences, the warnings and the commands of a device's last check.
+ * @param {Device} device
+ * @param {string} [shownElsewhere] the cause of a warning to leave out
+ */
+export function findings({ id, check }, shownElsewhere) {
   return check && [
     check.differences.map((one) => h("div", {}, fact(one))),
-    check.warnings.map((one) => h("div", { class: "because" }, warningText(one))),
+    check.warnings.filter(({ cause }) => cause !== shownElsewhere).map((one) => h("div", { class: "because" }, warningText(one))),
     check.unsaved && h("div", { class: "because" }, t("devices.unsaved")),
     check.preview.length > 0 && h("details", { "data-key": `p${id}` }, h("summary", {}, t("devices.commands")), h("pre", { class: "diff" }, check.preview.join("\n"))),
   ];

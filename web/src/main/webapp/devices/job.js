@@ -1,9 +1,9 @@
 // A check, a push or its undoing, device by device.
 
 import { h } from "../page/dom.js";
-import { cell, head, sign } from "../page/parts.js";
-import { sortableIfComplete } from "../page/sorting.js";
-import { minute, number, t } from "../page/text.js";
+import { list } from "../page/list.js";
+import { sign } from "../page/parts.js";
+import { caller, minute, number, t } from "../page/text.js";
 import { fact, trouble } from "./words.js";
 
 const TONES = { DONE: "good", NOTHING_TO_DO: "good", FAILED: "warn", UNKNOWN: "alarm", RUNNING: "busy", WAITING: "quiet", LEFT: "quiet" };
@@ -32,14 +32,16 @@ function told(one) {
 
 export function jobCard({ job, devices }, mayPush) {
   const over = job.good + job.failed + job.left;
-  return h("section", { class: "card", "data-key": `job${job.id}`, "aria-label": jobTitle(job) },
-    h("h2", {}, jobTitle(job), " ", h("small", {}, t("devices.job-by", { who: job.who || t("devices.by-itself"), at: minute(job.made), node: job.node || "–" }))),
-    job.kind !== "CHECK" && !job.ended && h("ol", { class: "way" }, STEPS.map((step) => h("li", {}, t(`devices.step-${step}`)))),
-    !job.ended && h("p", {}, h("progress", { value: over, max: job.devices, "aria-label": jobTitle(job) }), " ", t("devices.progress", { over: number(over), all: number(job.devices) })),
-    h("p", { role: "status" }, job.ended ? t("devices.ended", { good: number(job.good), failed: number(job.failed), left: number(job.left) }) : ""),
-    sortableIfComplete(h("table", {}, head("devices.name", "devices.work", "devices.difference"),
-      h("tbody", {}, devices.slice(0, 100).map((one) => h("tr", { "data-key": `t${one.device}` },
-        cell("devices.name", one.name, h("div", { class: "label mono" }, one.address)), cell("devices.work", work(job, one)), cell("devices.difference", told(one)))))), job.devices),
-    mayPush && h("p", { class: "actions" }, !job.ended && h("button", { type: "button", "data-what": "stop", "data-id": job.id }, t("devices.stop")),
-      job.ended && job.kind === "PUSH" && devices.some((one) => CHANGED.includes(one.state)) && h("button", { type: "button", class: "quiet", "data-what": "undo", "data-id": job.id }, t("devices.undo-all"))));
+  return list({
+    name: "job", title: { text: jobTitle(job) }, titled: true, rows: devices.slice(0, 100), total: job.devices, key: (one) => one.device,
+    actions: mayPush && [!job.ended && h("button", { type: "button", "data-what": "stop", "data-id": job.id }, t("devices.stop")),
+      job.ended && job.kind === "PUSH" && devices.some((one) => CHANGED.includes(one.state)) && h("button", { type: "button", class: "quiet", "data-what": "undo", "data-id": job.id }, t("devices.undo-all"))],
+    about: [
+      t("devices.job-by", { who: caller(job.who) || t("devices.by-itself"), at: minute(job.made), node: job.node || "–" }),
+      job.kind !== "CHECK" && !job.ended && h("ol", { class: "way" }, STEPS.map((step) => h("li", {}, t(`devices.step-${step}`)))),
+      !job.ended && h("p", {}, h("progress", { value: over, max: job.devices, "aria-label": jobTitle(job) }), " ", t("devices.progress", { over: number(over), all: number(job.devices) })),
+      h("p", { role: "status", "data-key": "result" }, job.ended ? t("devices.ended", { good: number(job.good), failed: number(job.failed), left: number(job.left) }) : ""),
+    ],
+    columns: [["devices.name", (one) => [one.name, h("div", { class: "label mono" }, one.address)]], ["devices.work", (one) => work(job, one)], ["devices.difference", told]],
+  });
 }

@@ -3,10 +3,9 @@
 import { command } from "./command.js";
 import { h, morph } from "./dom.js";
 import { complaints, openPage, readUntilAnswered } from "./frame.js";
+import { list } from "./list.js";
 import { loading } from "./loading.js";
 import { ask, isSignedIn } from "./node.js";
-import { cell, head } from "./parts.js";
-import { sortable } from "./sorting.js";
 import { t } from "./text.js";
 
 const $ = (id) => document.getElementById(id);
@@ -15,6 +14,8 @@ const model = { about: null, view: null, hosts: [], silent: null };
 function fact(label, ...said) {
   return h("div", {}, h("dt", {}, t(label)), h("dd", {}, said));
 }
+
+const hostOf = ({ name }) => model.hosts.find((one) => one.name === name);
 
 function page() {
   const { about, view } = model;
@@ -26,19 +27,11 @@ function page() {
         h("p", {}, t("about.what")),
         h("dl", {}, fact("about.licence", about.licence), fact("about.server", about.server), fact("about.java", about.java),
           fact("about.rest", h("a", { href: "openapi" }, "/openapi")), fact("about.docs", h("a", { href: "manual/index.html#manual" }, t("nav.manual")), ", ", command("understudy help")))),
-      h("section", { class: "card", "aria-label": t("about.members") },
-        h("h2", {}, t("about.members")),
-        sortable(h("table", {}, head("members.name", "members.version", "about.java", "about.system"),
-          h("tbody", {}, view.members.map((member) => {
-            const host = model.hosts.find((one) => one.name === member.name);
-            return h("tr", { "data-key": member.name }, cell("members.name", h("strong", {}, member.name)), cell("members.version", member.version ?? "–"),
-              cell("about.java", host?.java ?? "–"), cell("about.system", host?.system ?? "–"));
-          }))))),
-      h("section", { class: "card", "aria-label": t("about.parts") },
-        h("h2", {}, t("about.parts")),
-        sortable(h("table", {}, head("about.part", "members.version", "about.licence"),
-          h("tbody", {}, about.parts.map((part) => h("tr", { "data-key": part.name },
-            cell("about.part", part.name), cell("members.version", part.version), cell("about.licence", part.licence))))))),
+      list({ name: "members", title: "about.members", titled: true, rows: view.members, columns: [
+        ["members.name", (member) => h("strong", {}, member.name)], ["members.version", (member) => member.version ?? "–"],
+        ["about.java", (member) => hostOf(member)?.java ?? "–"], ["about.system", (member) => hostOf(member)?.system ?? "–"]] }),
+      list({ name: "parts", title: "about.parts", titled: true, rows: about.parts, columns: [
+        ["about.part", (part) => part.name], ["members.version", (part) => part.version], ["about.licence", (part) => part.licence]] }),
     ]);
 }
 

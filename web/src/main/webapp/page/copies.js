@@ -2,8 +2,8 @@
 
 import { withCommands } from "./command.js";
 import { h } from "./dom.js";
-import { badge, cell, head } from "./parts.js";
-import { sortable } from "./sorting.js";
+import { list } from "./list.js";
+import { badge } from "./parts.js";
 import { sortBy } from "./sortkey.js";
 import { bytes, duration, message, minute, number, t, word } from "./text.js";
 
@@ -69,7 +69,7 @@ export function copyFinding(instance, told) {
   }
   const failed = bad.filter((one) => newestPart(told, one.name)?.state === "FAILED");
   const none = bad.filter((one) => one.level === "NONE");
-  const names = (list) => list.map((one) => one.name).join(", ");
+  const names = (some) => some.map((one) => one.name).join(", ");
   const loses = bad.some((one) => one.cold);
   const next = failed.length > 0 ? (loses ? "copies.mend-next" : "copies.kept-mend-next")
     : !loses ? "copies.kept-next" : none.length > 0 ? "copies.none-next" : "copies.late-next";
@@ -85,17 +85,16 @@ export function copiesPanel(view, instance, told) {
   if (!instance.copies) {
     return null;
   }
-  return h("section", { class: "copies", "data-key": `copies-${instance.name}`, "data-copies": instance.name },
-    told?.databases ? [
-      sortable(h("table", {},
-        h("caption", {}, t("copies.title"), " ", h("small", {}, schedule(told))),
-        head("databases.name", "copies.state", "copies.kept"),
-        h("tbody", {}, told.databases.map((database) => line(told, database))))),
-      told.nodes.filter((node) => !node.answered).map((node) =>
-        h("p", { class: "because" }, t("copies.silent", { node: node.node }))),
-      buttons(view, instance, told),
-    ] : [h("p", { class: "label" }, t("copies.title")),
-      h("p", { class: told ? "problem" : null }, told?.detail ?? t("copies.loading"))]);
+  return h("div", { "data-key": `copies-${instance.name}`, "data-copies": instance.name }, told?.databases ? list({
+    name: "copies", title: "copies.title", titled: true, rows: told.databases, actions: buttons(instance, told),
+    about: [schedule(told), told.nodes.filter((node) => !node.answered).map((node) => h("p", { class: "because" }, t("copies.silent", { node: node.node })))],
+    columns: [
+      ["databases.name", (database) => [h("strong", {}, database.name), " ", h("small", {}, database.engine?.toLowerCase())]],
+      ["copies.state", (database) => stateOf(told, database)],
+      ["copies.kept", (database) => database.copies.map((copy) => t("copies.sets", { node: copy.node, number: number(copy.sets) })).join(" · ")],
+    ],
+    footer: activeNodeLink(view, instance, told),
+  }) : h("section", { class: "card" }, h("h2", {}, t("copies.title")), h("p", { class: told ? "problem" : null }, told?.detail ?? t("copies.loading"))));
 }
 
 // What a move of the instance would cost: databases that are copied by schedule stay where they are.
@@ -114,21 +113,19 @@ function schedule(told) {
   ].filter(Boolean).join(" · ");
 }
 
-function line(told, database) {
+function stateOf(told, database) {
   const part = newestPart(told, database.name);
   const running = part?.state === "RUNNING" && part.run.state === "RUNNING";
   const age = badge(LEVELS[database.level] ?? "warn", t(`copies.${database.level}`, {
     time: database.ageSeconds == null ? "–" : duration(database.ageSeconds),
   }));
-  return h("tr", { "data-key": database.name },
-    cell("databases.name", h("strong", {}, database.name), " ", h("small", {}, database.engine?.toLowerCase())),
-    cell("copies.state", sortBy(database.ageSeconds, age), running && progress(part), part?.state === "FAILED" && [
+  return [
+    sortBy(database.ageSeconds, age), running && progress(part), part?.state === "FAILED" && [
       h("p", { class: "problem" }, message(part)), part.next && h("p", {}, t("next.label"), ": ", withCommands(message(part, "next")))],
     database.copies.map((copy) => [
       copy.waitingSet && copy.node !== told.active && h("span", { class: "because" }, t("copies.waits", { node: copy.node })),
-      copy.drill && !copy.drill.passed && h("p", { class: "problem" }, t("copies.drill-failed"), " ", message(copy.drill))])),
-    cell("copies.kept", h("small", {}, database.copies.map((copy) =>
-      t("copies.sets", { node: copy.node, number: number(copy.sets) })).join(" · "))));
+      copy.drill && !copy.drill.passed && h("p", { class: "problem" }, t("copies.drill-failed"), " ", message(copy.drill))]),
+  ];
 }
 
 export function progress(part) {
@@ -142,24 +139,26 @@ export function progress(part) {
     h("small", {}, words));
 }
 
-function buttons(view, instance, told) {
+function activeNodeLink(view, instance, told) {
+  const member = view.members.find((one) => one.name === told.active);
+  return instance.cold && told.active && told.active !== told.node && member && h("p", { class: "viewing" }, t("copies.viewing", { node: told.node, active: told.active }), " ",
+    h("a", { href: `${location.protocol}//${host(member.address)}${location.port ? `:${location.port}` : ""}/` },
+      t("copies.open", { active: told.active, address: member.address })));
+}
+
+function buttons(instance, told) {
   const button = (kind, key, main) => h("button", {
     type: "button", "data-do": kind, "data-instance": instance.name, class: main ? "main" : null,
   }, t(key));
   const run = told.runs.find((one) => one.state === "RUNNING" && one.node === told.node);
   const here = told.databases.map((database) => standbyCopy(told, database)).filter(Boolean);
-  const member = view.members.find((one) => one.name === told.active);
   return [
-    instance.cold && told.active && told.active !== told.node && member && h("p", { class: "viewing" }, t("copies.viewing", { node: told.node, active: told.active }), " ",
-      h("a", { href: `${location.protocol}//${host(member.address)}${location.port ? `:${location.port}` : ""}/` },
-        t("copies.open", { active: told.active, address: member.address }))),
-    h("p", { class: "actions" },
-      told.active === told.node && !isRunning(told) && button("BACKUP", "copies.back-up-now"),
-      run && h("button", { type: "button", class: "quiet", "data-do": "STOP_RUN", "data-instance": instance.name, "data-run": run.id },
-        t("copies.stop")),
-      !run && here.some((copy) => copy.sets > 0) && button("RESTORE", "copies.restore", here.some((copy) => copy.waitingSet)),
-      !run && told.databases.some((database) => unpackableCopy(told, database)?.sets > 0) && button("UNPACK", "copies.unpack"),
-      !run && here.some((copy) => copy.previous) && button("BACK", "copies.back")),
+    told.active === told.node && !isRunning(told) && button("BACKUP", "copies.back-up-now"),
+    run && h("button", { type: "button", class: "quiet", "data-do": "STOP_RUN", "data-instance": instance.name, "data-run": run.id },
+      t("copies.stop")),
+    !run && here.some((copy) => copy.sets > 0) && button("RESTORE", "copies.restore", here.some((copy) => copy.waitingSet)),
+    !run && told.databases.some((database) => unpackableCopy(told, database)?.sets > 0) && button("UNPACK", "copies.unpack"),
+    !run && here.some((copy) => copy.previous) && button("BACK", "copies.back"),
   ];
 }
 

@@ -1,9 +1,9 @@
 // What the last backups took, as two rows of columns with a table beneath.
 
 import { h } from "./dom.js";
-import { head } from "./parts.js";
 import { sortable } from "./sorting.js";
 import { sortBy } from "./sortkey.js";
+import { table } from "./table.js";
 import { bytes, duration, minute, t } from "./text.js";
 
 const SHOWN = 30;
@@ -46,12 +46,12 @@ export function chart(ended) {
     runs.length === 0 ? h("p", { class: "label" }, t("generations.no-run")) : [
       columns(runs, t("generations.duration"), took, duration),
       columns(runs, t("generations.size"), size, bytes),
-      h("details", {}, h("summary", {}, t("generations.table")), sortable(h("table", {},
-        head("generations.begun", "generations.duration", "generations.size", "generations.outcome"),
-        h("tbody", {}, runs.toReversed().map((run) => h("tr", { "data-key": run.id },
-          h("td", { "data-label": t("generations.begun") }, sortBy(run.begun, minute(run.begun))),
-          h("td", { "data-label": t("generations.duration") }, sortBy(took(run), duration(took(run)))),
-          h("td", { "data-label": t("generations.size") }, sortBy(size(run), bytes(size(run)))),
-          h("td", { "data-label": t("generations.outcome") }, t(`generations.${run.state}`)))))))),
+      h("details", {}, h("summary", {}, t("generations.table")), sortable(table({
+        name: "runs", rows: runs.toReversed(),
+        columns: [
+          ["generations.begun", (run) => sortBy(run.begun, minute(run.begun))], ["generations.duration", (run) => sortBy(took(run), duration(took(run)))],
+          ["generations.size", (run) => sortBy(size(run), bytes(size(run)))], ["generations.outcome", (run) => t(`generations.${run.state}`)],
+        ],
+      }))),
     ]);
 }

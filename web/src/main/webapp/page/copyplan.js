@@ -4,7 +4,7 @@ import { changeGroup, compareGroup } from "./change.js";
 import { h } from "./dom.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
-import { cell, head } from "./parts.js";
+import { table } from "./table.js";
 import { duration, minute, t } from "./text.js";
 
 const FLAGS = ["backup", "transfer", "restore"];
@@ -156,15 +156,15 @@ function schedule(told) {
     input("keep", "schedule.keep", t("schedule.keep-hint"), "keep"));
 }
 
-function flags(told, database, standby) {
-  return FLAGS.map((flag) => {
+function flagColumns(standby) {
+  return FLAGS.map((flag) => [`schedule.${flag}-short`, (database) => {
     const key = `${database.name}/${flag}`;
     const label = t(`schedule.${flag}`, { node: standby });
     const on = typed[key] ?? database[flag];
-    return cell(`schedule.${flag}-short`, database.cold || database.engine === "UNDERSTUDY"
+    return database.cold || database.engine === "UNDERSTUDY"
       ? h("input", { type: "checkbox", "data-flag": key, checked: on, disabled: base === null, "aria-label": `${database.name}: ${label}` })
-      : t(on ? "schedule.yes" : "schedule.no"));
-  });
+      : t(on ? "schedule.yes" : "schedule.no");
+  }]);
 }
 
 // `lasts` tells how long a database took in the last run, or nothing.
@@ -178,14 +178,12 @@ export function plan(told, standby, lasts) {
       told.next && t("schedule.next", { time: minute(told.next), span: duration(ahead) })),
     told.mode === "SINGLE" && h("p", { class: "label" }, t("copies.mode-SINGLE")),
     base && schedule(told),
-    h("table", { class: "flags" },
-      head("databases.name", ...FLAGS.map((flag) => `schedule.${flag}-short`), "schedule.lost", "schedule.took"),
-      h("tbody", {}, told.databases.map((database) => h("tr", { "data-key": database.name },
-        cell("databases.name", h("strong", {}, database.name)),
-        flags(told, database, standby),
-        cell("schedule.lost", !database.cold ? t("schedule.nothing")
-          : database.ageSeconds == null ? t("schedule.everything") : duration(database.ageSeconds)),
-        cell("schedule.took", lasts(database.name) ?? "–"))))),
+    table({ kind: "flags", rows: told.databases, columns: [
+      ["databases.name", (database) => h("strong", {}, database.name)], ...flagColumns(standby),
+      ["schedule.lost", (database) => !database.cold ? t("schedule.nothing")
+        : database.ageSeconds == null ? t("schedule.everything") : duration(database.ageSeconds)],
+      ["schedule.took", (database) => lasts(database.name) ?? "–"],
+    ] }),
     base && h("p", { class: "actions" },
       h("button", { type: "button", class: "main", "data-what": "apply", disabled: !changing || Object.keys(mistakes).length > 0 },
         t(changing ? "configuration.apply" : "timers.unchanged")),

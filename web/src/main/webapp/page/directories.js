@@ -1,8 +1,8 @@
 // The replicated directories of an instance.
 
 import { h } from "./dom.js";
-import { badge, cell, head } from "./parts.js";
-import { sortable } from "./sorting.js";
+import { list } from "./list.js";
+import { badge } from "./parts.js";
 import { sortBy } from "./sortkey.js";
 import { duration, message, number, t, word } from "./text.js";
 
@@ -25,16 +25,18 @@ export function directoryLag({ lagSeconds, maxLagSeconds }) {
     : t("files.incomplete");
 }
 
-/** @param {Directory[]} directories */
-export function directoryTable(directories) {
-  return sortable(h("table", {},
-    h("caption", {}, t("files.title")),
-    head("files.path", "services.node", "databases.role", "databases.lag"),
-    h("tbody", {}, directories.map((directory) => h("tr", { "data-key": `${directory.path}@${directory.node}` },
-      cell("files.path", h("strong", {}, directory.path), " ",
-        typeof directory.entries === "number" && h("small", {}, t("files.entries", { count: number(directory.entries) }))),
-      cell("services.node", directory.node),
-      cell("databases.role", badge(directorySeverity(directory), word("role", directory.role)),
-        directory.problem && h("p", { class: "problem" }, message(directory))),
-      cell("databases.lag", directory.role === "PRIMARY" ? sortBy(directory.lagSeconds, directoryLag(directory)) : "–"))))));
+/**
+ * @param {Directory[]} rows
+ * @param {import("./table.js").Column} where the node or the instance
+ */
+export function directoryList(rows, where) {
+  return list({
+    name: "directories", title: "files.title", titled: true, rows, key: ({ path, node }) => `${path}@${node}`,
+    columns: [
+      ["files.path", ({ path, entries }) => [h("strong", {}, path), " ",
+        typeof entries === "number" && h("small", {}, t("files.entries", { count: number(entries) }))]], where,
+      ["databases.role", (one) => [badge(directorySeverity(one), word("role", one.role)), one.problem && h("p", { class: "problem" }, message(one))]],
+      ["databases.lag", (one) => one.role === "PRIMARY" ? sortBy(one.lagSeconds, directoryLag(one)) : "–"],
+    ],
+  });
 }

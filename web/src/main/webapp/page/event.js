@@ -2,7 +2,7 @@
 
 import { h } from "./dom.js";
 import { badge } from "./parts.js";
-import { clock, has, localTime, millis, t, translated, word } from "./text.js";
+import { caller, clock, has, localTime, millis, t, translated, word } from "./text.js";
 
 export function eventBadge(event) {
   return badge({ INFO: "quiet", WARNING: "warn", ALARM: "alarm" }[event.severity] ?? "quiet", t(`eventseverity.${event.severity}`));
@@ -23,7 +23,7 @@ export function eventText(event) {
   if (values.operation) {
     values.operation = word("action", values.operation).replace(/^\w+/, (verb) => has(`verb.${verb}`) ? t(`verb.${verb}`) : verb);
   }
-  values.by &&= values.by.replace(/^(.*?) from (.*)/, (whole, name, address) => t("caller", { name, address }));
+  values.by &&= caller(values.by);
   // A sentence that ends with what was left empty ends before it.
   return t(key, values).replace(/\{[\w-]+\}/g, "–").replace(/[:：]\s*$/, "");
 }

@@ -9,14 +9,15 @@ import { h, morph } from "./dom.js";
 import { eventText } from "./event.js";
 import { complaints, openPage, pause, refused } from "./frame.js";
 import { banner, linkTo } from "./headline.js";
+import { list } from "./list.js";
 import { loading } from "./loading.js";
 import { hideWhatIsNotAllowed } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
-import { badge, cell, head, sign } from "./parts.js";
+import { badge, sign } from "./parts.js";
 import { severity } from "./situation.js";
-import { sortableIfComplete } from "./sorting.js";
 import { sortBy } from "./sortkey.js";
-import { bytes, clock, duration, message, minute, number, said, t, word } from "./text.js";
+import { table } from "./table.js";
+import { bytes, caller, clock, duration, message, minute, number, said, t, word } from "./text.js";
 
 const SHOWN = 14;
 // What did not begin is told of for two weeks.
@@ -120,26 +121,30 @@ function stepLine(step, time) {
       .filter(Boolean).join(" · ")));
 }
 
-function partLine(run, part) {
-  const before = lastPart(part.database)?.passed ?? [];
-  const lastTime = (step) => {
-    const same = before.filter((one) => one.step === step);
-    return same.length > 0 ? duration(secondsOf(same)) : null;
-  };
-  const expected = lastTime(part.step);
-  return h("tr", { "data-key": part.database },
-    cell("databases.name", h("strong", {}, part.database)),
-    cell("generations.now", part.state === "RUNNING" ? progress(part) : badge(part.state === "DONE" ? "good" : "warn", t(`generations.${part.state}`)),
-      part.state === "RUNNING" && part.bytes > 0 && h("small", {}, part.ofBytes
-        ? t("generations.of", { done: bytes(part.bytes), all: bytes(part.ofBytes) }) : bytes(part.bytes)),
-      part.state === "RUNNING" && expected && h("small", {}, " ", t("generations.last-time", { time: expected })),
-      part.problem && h("p", { class: "problem" }, message(part), " ", part.next && withCommands(message(part, "next")))),
-    cell("generations.so-far", part.passed.length === 0 ? "–"
-      : h("ol", { class: "passed" }, part.passed.map((step) => stepLine(step, lastTime(step.step))))));
+function lastTime(part, step) {
+  const same = (lastPart(part.database)?.passed ?? []).filter((one) => one.step === step);
+  return same.length > 0 ? duration(secondsOf(same)) : null;
 }
 
+function partState(part) {
+  const expected = lastTime(part, part.step);
+  return [
+    part.state === "RUNNING" ? progress(part) : badge(part.state === "DONE" ? "good" : "warn", t(`generations.${part.state}`)),
+    part.state === "RUNNING" && part.bytes > 0 && h("small", {}, part.ofBytes
+      ? t("generations.of", { done: bytes(part.bytes), all: bytes(part.ofBytes) }) : bytes(part.bytes)),
+    part.state === "RUNNING" && expected && h("small", {}, part.bytes > 0 && " · ", t("generations.last-time", { time: expected })),
+    part.problem && h("p", { class: "problem" }, message(part), " ", part.next && withCommands(message(part, "next"))),
+  ];
+}
+
+const PART_COLUMNS = [
+  ["databases.name", (part) => h("strong", {}, part.database)], ["generations.now", partState],
+  ["generations.so-far", (part) => part.passed.length === 0 ? "–"
+    : h("ol", { class: "passed" }, part.passed.map((step) => stepLine(step, lastTime(part, step.step))))],
+];
+
 const asker = (run) => run.by === "SCHEDULE" ? t("generations.by-schedule") : run.by === "ARRIVAL" ? t("generations.by-arrival")
-  : run.by === "MOVE" ? t("generations.by-move") : t("generations.by", { by: run.by });
+  : run.by === "MOVE" ? t("generations.by-move") : t("generations.by", { by: caller(run.by) });
 
 function running() {
   const under = told().runs.filter((run) => run.state === "RUNNING");
@@ -150,8 +155,7 @@ function running() {
         begun: minute(last.begun), time: duration(took(last)), size: bytes(size(last)),
       }))] : under.map((run) => [
       h("h2", {}, t("generations.run-of", { action: t(`action.${run.kind}`), time: clock(run.begun) }), " ", h("small", {}, asker(run))),
-      h("table", { class: "parts" }, head("databases.name", "generations.now", "generations.so-far"),
-        h("tbody", {}, run.parts.map((part) => partLine(run, part)))),
+      table({ kind: "parts", rows: run.parts, key: (part) => part.database, columns: PART_COLUMNS }),
     ]),
     actions());
 }
@@ -192,28 +196,25 @@ function setLine(same) {
 }
 
 function kept() {
-  const all = model.history === null ? null : generations();
+  const all = model.history === null ? [] : generations().map((one) => ({ ...one, sets: [...one.sets.values()] }));
+  const rows = model.older ? all : all.slice(0, SHOWN);
   const use = new Map();
   (model.history?.sets ?? []).forEach((set) => use.set(set.node, (use.get(set.node) ?? 0) + set.storedBytes));
-  return h("section", { class: "card", "data-key": "kept", "aria-label": t("generations.kept") },
-    h("h2", {}, t("generations.kept"), " ", h("small", {}, [...use].map(([node, size]) => t("generations.room", { node, size: bytes(size) })).join(" · "))),
-    (model.history?.silent ?? []).map((node) => h("p", { class: "because" }, t("copies.silent", { node }))),
-    all === null ? h("p", { class: "label" }, t("copies.loading"))
-      : all.length === 0 ? h("p", { class: "label" }, t("generations.none")) : sortableIfComplete(h("table", { class: "kept" },
-        head("generations.from", "generations.size", "generations.duration", "generations.where", "generations.tried"),
-        h("tbody", {}, all.slice(0, model.older ? all.length : SHOWN).map(({ key, run, time, sets }) => {
-          const each = [...sets.values()];
-          return h("tr", { "data-key": key },
-            cell("generations.from", sortBy(time, minute(time))),
-            cell("generations.size", sortBy(stored(each), bytes(stored(each)))),
-            cell("generations.duration", run?.ended ? sortBy(took(run), duration(took(run))) : "–"),
-            cell("generations.where", nodesOf(each)),
-            cell("generations.tried", trial(each),
-              h("details", {}, h("summary", {}, h("small", {}, t("generations.databases", { number: number(each.length) }))),
-                h("ul", { class: "passed" }, each.map(setLine)))));
-        }))), all.length),
-    all?.length > SHOWN && !model.older && h("p", { class: "actions" },
-      h("button", { type: "button", "data-what": "older" }, t("generations.older", { number: number(all.length - SHOWN) }))));
+  return list({
+    name: "kept", title: "generations.kept", titled: true, kind: "kept", rows, total: all.length, key: (one) => one.key,
+    empty: model.history === null ? "copies.loading" : "generations.none",
+    about: [[...use].map(([node, size]) => t("generations.room", { node, size: bytes(size) })).join(" · "),
+      (model.history?.silent ?? []).map((node) => h("p", { class: "because" }, t("copies.silent", { node })))],
+    columns: [
+      ["generations.from", ({ time }) => sortBy(time, minute(time))], ["generations.size", ({ sets }) => sortBy(stored(sets), bytes(stored(sets)))],
+      ["generations.duration", ({ run }) => run?.ended ? sortBy(took(run), duration(took(run))) : "–"], ["generations.where", ({ sets }) => nodesOf(sets)],
+      ["generations.tried", ({ sets }) => [trial(sets),
+        h("details", {}, h("summary", {}, h("small", {}, t("generations.databases", { number: number(sets.length) }))),
+          h("ul", { class: "passed" }, sets.map(setLine)))]],
+    ],
+    footer: rows.length < all.length && h("p", { class: "actions" },
+      h("button", { type: "button", class: "quiet", "data-what": "older" }, t("generations.older", { number: number(all.length - SHOWN) }))),
+  });
 }
 
 // Each failure with its reason, and whether a later run has made it good; and runs that did not begin in time.

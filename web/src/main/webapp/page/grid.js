@@ -1,8 +1,8 @@
 // Hazelcast on the Members page: each node's membership, and the running jobs of all nodes.
 
 import { h } from "./dom.js";
-import { badge, cell, head } from "./parts.js";
-import { sortable } from "./sorting.js";
+import { list } from "./list.js";
+import { badge } from "./parts.js";
 import { sortBy } from "./sortkey.js";
 import { bytes, clock, duration, number, t, word } from "./text.js";
 
@@ -39,24 +39,20 @@ function progress({ kind, done, total }) {
   return [h("progress", { max: total, value: done, "aria-label": word("jobkind", kind) }), ` ${format(done)} / ${format(total)}`];
 }
 
-/** @param {Job} job */
-function row(job) {
-  return h("tr", {},
-    cell("jobs.job", h("strong", {}, word("jobkind", job.kind)), " ", job.subject),
-    cell("jobs.node", job.node, " ", job.exclusive && h("small", {}, t("jobs.lock"))),
-    cell("jobs.since", sortBy(job.since, clock(job.since))),
-    cell("jobs.progress", sortBy(job.total ? job.done / job.total : null, progress(job))));
-}
-
 /**
  * @param {Job[]} jobs
  * @param {Member[]} members
  */
 export function jobsCard(jobs, members) {
   const unseen = members.filter(({ contact, removed, hazelcast }) => contact !== "SELF" && !removed && hazelcast && hazelcast.state !== "JOINED");
-  return h("section", { class: "card", "data-key": "jobs" },
-    h("h2", {}, t("jobs.title")),
-    jobs.length === 0 ? h("p", {}, t("jobs.none"))
-      : sortable(h("table", { class: "hosts" }, head("jobs.job", "jobs.node", "jobs.since", "jobs.progress"), h("tbody", {}, jobs.map(row)))),
-    unseen.length > 0 && h("p", {}, h("small", {}, t("jobs.incomplete", { names: unseen.map((member) => member.name).join(", ") }))));
+  return list({
+    name: "jobs", title: "jobs.title", titled: true, rows: jobs, empty: "jobs.none",
+    about: unseen.length > 0 && t("jobs.incomplete", { names: unseen.map((member) => member.name).join(", ") }),
+    columns: [
+      ["jobs.job", (job) => [h("strong", {}, word("jobkind", job.kind)), " ", job.subject]],
+      ["jobs.node", (job) => [job.node, " ", job.exclusive && h("small", {}, t("jobs.lock"))]],
+      ["jobs.since", (job) => sortBy(job.since, clock(job.since))],
+      ["jobs.progress", (job) => sortBy(job.total ? job.done / job.total : null, progress(job))],
+    ],
+  });
 }

@@ -6,37 +6,35 @@ import { select, textInput } from "./field.js";
 import { redraw } from "./frame.js";
 import { attempt } from "./listing.js";
 import { PagedRows } from "./pagedrows.js";
-import { cell, head } from "./parts.js";
 import { RowSelection } from "./selection.js";
 import { sortable } from "./sorting.js";
+import { identify, labelText, table } from "./table.js";
 import { number, t } from "./text.js";
 import { parameter, setParameters } from "./urlstate.js";
 
 /**
  * @import { Row } from "./pagedrows.js"
  * @import { BulkAction } from "./selection.js"
- * @typedef {[heading: string, content: (row: any) => unknown]} Column
+ * @import { Label, TableOptions } from "./table.js"
  * @typedef {object} Filter
  * @property {string} name its URL parameter
  * @property {string} label
  * @property {string[][]} [options] pairs of value and text; without them it is a text field
  * @property {string | false} [error]
- * @typedef {object} Options all labels are text keys
+ * @typedef {Pick<TableOptions, "columns" | "kind" | "key" | "describe" | "tone" | "menu"> & ListOptions} Options
+ * @typedef {object} ListOptions all labels are text keys
  * @property {string} name unique on the page
- * @property {string} title
+ * @property {Label} title
  * @property {boolean} [titled] whether the title is shown
  * @property {PagedRows | Row[]} rows a whole list is searched and sorted in the browser, and filtered by the field of a filter's name
- * @property {(Column | false)[]} columns
+ * @property {number} [total] if an array has fewer rows than this, it is neither searched nor sorted
  * @property {string} [empty]
- * @property {(row: any) => string | number} [key] by default the ID, the name or the position
- * @property {(row: any) => string} [describe] names a row; by default its name or key
- * @property {(row: any) => string | false} [tone]
  * @property {unknown} [about] a line below the toolbar
  * @property {unknown[] | false} [actions] the main one first; from the third on they go into a menu
  * @property {string} [search] the label of the search field
  * @property {boolean} [exact] whether the search needs a whole name, and so waits for Enter
  * @property {Filter[]} [filters]
- * @property {((row: any) => unknown) | false} [menu]
+ * @property {unknown} [footer]
  * @property {BulkAction[] | false} [bulk]
  */
 
@@ -53,6 +51,9 @@ const searchParameter = ({ name, rows }) => rows instanceof PagedRows ? rows.tex
 /** @param {Options} options */
 const parametersOf = (options) => [searchParameter(options), ...(options.filters ?? []).map(({ name }) => name)];
 
+/** @param {Options} options */
+const isPartial = ({ rows, total = 0 }) => Array.isArray(rows) && rows.length < total;
+
 /** @param {string} text */
 const folded = (text) => text.normalize("NFKC").toLowerCase();
 
@@ -67,60 +68,48 @@ function filterControl({ name, label, options, error }) {
 
 /** @param {Options} options */
 function toolbar(options) {
-  const { name, title, titled, rows, actions, filters = [] } = options;
+  const { name, titled, rows, actions, filters = [] } = options;
+  const title = labelText(options.title);
   const text = searchParameter(options);
-  const search = options.search ?? (Array.isArray(rows) && (rows.length > ROWS_WITHOUT_SEARCH || parameter(text) !== "") && "nav.search");
+  const search = options.search ?? (Array.isArray(rows) && (rows.length > ROWS_WITHOUT_SEARCH && !isPartial(options) || parameter(text) !== "") && "nav.search");
   const buttons = (actions || []).flat().filter(Boolean);
-  return h("div", { class: "toolbar", "data-key": "toolbar" }, titled && h("h2", {}, t(title)),
-    buttons.slice(0, 2), actionMenu(name, t(title), buttons.slice(2)),
-    (search || filters.length > 0) && h("form", { role: "search", "aria-label": t(title), "data-key": "search" },
+  return h("div", { class: "toolbar", "data-key": "toolbar" }, titled && h("h2", {}, title),
+    buttons.slice(0, 2), actionMenu(name, title, buttons.slice(2)),
+    (search || filters.length > 0) && h("form", { role: "search", "aria-label": title, "data-key": "search" },
       search && textInput(parameter(text), { type: "search", id: text, name: text, maxlength: 200, placeholder: t(search), "aria-label": t(search) }),
       filters.map(filterControl), h("button", { type: "submit", class: "quiet", hidden: !options.exact }, t("nav.search"))));
 }
 
-/**
- * @param {Options} options
- * @param {Column[]} columns
- */
-function visibleRows(options, columns) {
-  const { rows, filters = [] } = options;
-  const all = (Array.isArray(rows) ? rows : rows.rows).map((row, position) => {
-    const key = String(options.key?.(row) ?? row.id ?? row.name ?? position);
-    return { row, key, name: options.describe?.(row) || row.name || key, cells: columns.map(([heading, content]) => cell(heading, content(row))) };
-  });
+/** @param {Options} options */
+function visibleRows(options) {
+  const { rows, columns, filters = [] } = options;
   const text = folded(parameter(searchParameter(options)));
-  return !Array.isArray(rows) ? all : all.filter(({ row, cells }) =>
-    filters.every(({ name }) => ["", row[name]].includes(parameter(name))) && cells.some((one) => folded(one.textContent).includes(text)));
+  return !Array.isArray(rows) ? rows.rows : rows.filter((row) => filters.every(({ name }) => ["", row[name]].includes(parameter(name)))
+    && (!text || columns.some((column) => column && folded(h("div", {}, column[1](row)).textContent).includes(text))));
 }
 
 /**
  * @param {Options} options
- * @param {Column[]} columns
- * @param {ReturnType<typeof visibleRows>} shown
+ * @param {Row[]} shown
  * @param {RowSelection} selection
  */
-function tableOf({ name: id, rows, menu, bulk, tone }, columns, shown, selection) {
-  const heading = head(...columns.map(([key]) => key), ...menu ? ["list.actions"] : []);
-  if (bulk) {
-    heading.rows[0].prepend(h("td", { class: "select" }, selection.checkbox("")));
-  }
-  return sortable(h("table", { "data-key": "rows", "data-parameter": `${id}-sort` }, heading, h("tbody", {}, shown.map(({ row, key, name, cells }) =>
-    h("tr", { "data-key": key, class: tone?.(row) }, bulk && h("td", { class: "select" }, selection.checkbox(key)), cells,
-      menu && h("td", { class: "row-actions" }, actionMenu(`${id}/${key}`, name, menu(row))))))), Array.isArray(rows) ? undefined : rows);
+function tableOf(options, shown, selection) {
+  const { rows, bulk } = options;
+  const element = table({ ...options, rows: shown, selection: bulk && selection });
+  return isPartial(options) ? element : sortable(element, Array.isArray(rows) ? undefined : rows);
 }
 
 /** @param {Options} options */
 export function list(options) {
-  const { name, title, rows, about, bulk, filters = [], empty = "list.empty" } = options;
+  const { name, title, rows, about, footer, bulk, filters = [], empty = "list.empty" } = options;
   const selection = lists.get(name)?.selection ?? new RowSelection();
   lists.set(name, { options, selection });
-  const columns = options.columns.flatMap((column) => column ? [column] : []);
-  const shown = visibleRows(options, columns);
-  selection.show(shown);
-  const { total = -1, next } = Array.isArray(rows) ? { total: rows.length, next: "" } : rows.page;
+  const shown = visibleRows(options);
+  selection.show(identify({ ...options, rows: shown }));
+  const { total = -1, next } = Array.isArray(rows) ? { total: Math.max(options.total ?? 0, rows.length), next: "" } : rows.page;
   const filtered = parametersOf(options).some(parameter);
   const counted = total > 0 && (Boolean(bulk) || filtered || total > ROWS_WITHOUT_SEARCH);
-  return h("section", { class: "card list", "data-key": `list-${name}`, "data-list": name, "aria-label": t(title) },
+  return h("section", { class: "card list", "data-key": `list-${name}`, "data-list": name, "aria-label": labelText(title) },
     toolbar(options),
     filters.map(({ label, error }) => error ? h("p", { class: "because", role: "alert" }, `${t(label)}: ${error}`) : null),
     about ? h("div", { class: "label about", "data-key": "about" }, about) : null,
@@ -128,8 +117,9 @@ export function list(options) {
       shown.length === 0 ? t(filtered ? "list.no-match" : empty) : counted && t("list.shown", { shown: number(shown.length), total: number(total) }),
       filtered && h("button", { type: "button", class: "quiet small", "data-what": "clear" }, t("events.clear")),
     ]),
-    shown.length > 0 && tableOf(options, columns, shown, selection),
-    next ? h("p", { class: "actions", "data-key": "more" }, h("button", { type: "button", class: "quiet", "data-what": "more" }, t("list.more"))) : null);
+    shown.length > 0 && tableOf(options, shown, selection),
+    next ? h("p", { class: "actions", "data-key": "more" }, h("button", { type: "button", class: "quiet", "data-what": "more" }, t("list.more"))) : null,
+    footer);
 }
 
 /**

@@ -1,11 +1,11 @@
-// Pages that list what a part has: their frame, buttons, tables, and files that people carry.
+// Pages that list what a part has: their frame, buttons, and files that people carry.
 
 import { h, morph } from "./dom.js";
 import { $, form, query } from "./form.js";
 import { loadState, openPage, pause, readUntilAnswered, redraw, refused } from "./frame.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
-import { cell, head, sign } from "./parts.js";
+import { sign } from "./parts.js";
 import { ROOT } from "./root.js";
 import { t } from "./text.js";
 
@@ -29,13 +29,6 @@ export function actions(...all) {
 
 export function card(key, ...contents) {
   return h("section", { class: "card", "aria-label": t(key) }, h("h2", {}, t(key)), contents);
-}
-
-// `columns` are pairs of a heading and what a row shows below it; one that is false is left out.
-export function table(rows, none, ...columns) {
-  const shown = columns.filter(Boolean);
-  return rows.length === 0 ? h("p", {}, t(none)) : h("table", {}, head(...shown.map(([key]) => key)),
-    h("tbody", {}, rows.map((row) => h("tr", {}, shown.map(([key, of]) => cell(key, of(row)))))));
 }
 
 export function choice(id, key, options, chosen) {

@@ -18,7 +18,7 @@ import { ask, isSignedIn } from "./node.js";
 import { nodeStatus } from "./pair.js";
 import { badge, fact, sign } from "./parts.js";
 import { followLogs } from "./servicelog.js";
-import { servicesCard } from "./services.js";
+import { serviceLists } from "./services.js";
 import { sortBy } from "./sortkey.js";
 import { objectBar, tabs } from "./tabs.js";
 import { duration, millis, t, word } from "./text.js";
@@ -98,7 +98,7 @@ function memberPage(view) {
         list({ name: "instances", title: "nav.found-instances", titled: true, rows: instances, empty: "nav.no-instances", columns: [
           ["dashboard.instance", ({ name }) => link("instance", { name }, name)], ["dashboard.status", (one) => mark(...nodeStatus(view, one, opened))]] }),
       ]],
-      instances.length > 0 && ["services", "services.and-data", instances.map((one) => servicesCard({ log: model.log?.instance === one.name && model.log }, one, opened))],
+      instances.length > 0 && ["services", "services.and-data", serviceLists(model, instances, opened)],
       ["last", "events.title", h("section", { class: "card" }, eventList(model.events, opened, "node"))]),
   ];
 }

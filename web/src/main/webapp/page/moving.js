@@ -94,7 +94,7 @@ export function steps(move) {
     h("p", {}, h("small", {}, move.done ? `${word("movekind", move.done.kind)}: ${span(move.done.totalMillis)}` : t("moving.close"))));
 }
 
-/** @type {import("./list.js").Column[]} */
+/** @type {import("./table.js").Column[]} */
 export const MOVE_COLUMNS = [
   ["events.when", (move) => h("time", { datetime: move.time }, both(move.time))],
   ["events.what", (move) => h("details", {},

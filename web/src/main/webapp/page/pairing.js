@@ -11,8 +11,9 @@ import { endInvitation, forgetInvitation, invitationCard, invite, isMissing, rea
 import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
-import { badge, cell, head, sign } from "./parts.js";
+import { badge, sign } from "./parts.js";
 import { protectionLine } from "./protection.js";
+import { table } from "./table.js";
 import { bytes, duration, number, said, t, word } from "./text.js";
 import { replicaProgress, stepList } from "./wizard.js";
 
@@ -131,21 +132,14 @@ function value(row, side) {
   return ["disk", "memory"].includes(row.what) ? bytes(Number(given)) : given;
 }
 
-function comparedRow(row) {
+function comparedTable(rows) {
   const { home, backup } = model.comparison;
-  const fits = row.level === "FITS";
-  return h("tr", { "data-key": row.what, class: fits ? null : TONES[row.level] },
-    h("td", { "data-label": t("pairing.thing") }, h("strong", {}, t(`pairing.what-${row.what}`))),
-    h("td", { "data-label": home }, value(row, "home")),
-    h("td", { "data-label": backup }, fits ? value(row, "backup") : badge(TONES[row.level], value(row, "backup"))),
-    h("td", { "data-label": t("pairing.mend") }, h("div", {}, fits ? null : [t(`pairing.why-${row.what}`, { home, backup }),
-      row.mend && [" ", command(row.mend)]])));
-}
-
-function table(rows) {
-  const { home, backup } = model.comparison;
-  return h("table", { class: "compared" }, h("thead", {}, h("tr", {}, [t("pairing.thing"), home, backup, t("pairing.mend")].map((label) => h("th", { scope: "col" }, label)))),
-    h("tbody", {}, rows.map(comparedRow)));
+  const tone = (row) => row.level !== "FITS" && TONES[row.level];
+  return table({ kind: "compared", rows, key: (row) => row.what, tone, columns: [
+    ["pairing.thing", (row) => h("strong", {}, t(`pairing.what-${row.what}`))], [{ text: home }, (row) => value(row, "home")],
+    [{ text: backup }, (row) => tone(row) ? badge(tone(row), value(row, "backup")) : value(row, "backup")],
+    ["pairing.mend", (row) => tone(row) && [t(`pairing.why-${row.what}`, { home, backup }), row.mend && [" ", command(row.mend)]]],
+  ] });
 }
 
 function compare() {
@@ -160,8 +154,8 @@ function compare() {
         h("p", {}, t(comparison.blocked ? "pairing.blocked-next" : "pairing.fits-next", { home: comparison.home, backup: comparison.backup }))),
       comparison.blocked ? button("pairing.again", "again", "main", { disabled: model.busy }) : button("pairing.pair", "pair", "main", { disabled: model.busy })),
     h("section", { class: "card", "data-key": "hosts", "aria-label": t("pairing.hosts") }, h("h2", {}, t("pairing.hosts")),
-      open.length > 0 && table(open),
-      h("details", { open: open.length === 0 }, h("summary", {}, t("pairing.others", { number: number(fit.length) })), table(fit))),
+      open.length > 0 && comparedTable(open),
+      h("details", { open: open.length === 0 }, h("summary", {}, t("pairing.others", { number: number(fit.length) })), comparedTable(fit))),
     h("section", { class: "card", "data-key": "file", "aria-label": t("pairing.file") }, h("h2", {}, t("pairing.file")),
       h("pre", { class: "diff", tabindex: 0, role: "group", "aria-label": t("pairing.file") },
         changes.map((line) => h("span", { class: { "+": "add", "-": "del" }[line[0]] ?? "change" }, line))),
@@ -185,14 +179,13 @@ function copying() {
       ready && may("services.change") && button("builtin.offer", "services", "main"),
       ready && h("a", { class: "button", href: "index.html" }, t("page.overview"))),
     h("section", { class: "card", "data-key": "instances", "aria-label": t("pairing.step-copy") },
-      h("table", {}, head("pairing.instance", "pairing.serves", "pairing.second", "databases.title"),
-        h("tbody", {}, group.instances.map((one) => h("tr", { "data-key": one.name },
-          cell("pairing.instance", h("strong", {}, one.name)),
-          cell("pairing.serves", one.active ?? "–"),
-          cell("pairing.second", badge(one.promotable ? "good" : "busy", t(one.promotable ? "pairing.can" : "pairing.not-yet")),
-            !one.promotable && one.headline && h("p", { class: "label" }, said(one.headline.what))),
-          cell("databases.title", one.databases.length === 0 ? "–" : one.databases.filter((database) => database.node !== one.active).map((database) =>
-            h("p", { "data-key": database.name }, database.name, ": ", database.role === "RESYNCING" ? replicaProgress(database) : word("role", database.role))))))))),
+      table({ rows: group.instances, columns: [
+        ["pairing.instance", (one) => h("strong", {}, one.name)], ["pairing.serves", (one) => one.active ?? "–"],
+        ["pairing.second", (one) => [badge(one.promotable ? "good" : "busy", t(one.promotable ? "pairing.can" : "pairing.not-yet")),
+          !one.promotable && one.headline && h("p", { class: "label" }, said(one.headline.what))]],
+        ["databases.title", (one) => one.databases.length === 0 ? "–" : one.databases.filter((database) => database.node !== one.active).map((database) =>
+          h("p", { "data-key": database.name }, database.name, ": ", database.role === "RESYNCING" ? replicaProgress(database) : word("role", database.role)))],
+      ] })),
   ];
 }
 

@@ -13,14 +13,6 @@ export function badge(severity, text) {
   return h("span", { class: `badge ${severity}` }, text);
 }
 
-export function head(...labels) {
-  return h("thead", {}, h("tr", {}, labels.map((label) => h("th", { scope: "col", "data-column": label }, t(label)))));
-}
-
-export function cell(label, ...content) {
-  return h("td", { "data-label": t(label) }, h("div", {}, content));
-}
-
 // What stands in a line of its own below a name.
 export function fact(label, ...value) {
   return h("div", {}, h("dt", {}, t(label)), h("dd", {}, value));

@@ -7,9 +7,9 @@ import { list } from "./list.js";
 import { button, confirmAction, link, openListing, reload } from "./listing.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
-import { cell } from "./parts.js";
 import { sortBy } from "./sortkey.js";
 import { changeDirectory, changeProvider, readSources, sources } from "./sources.js";
+import { table } from "./table.js";
 import { tabs } from "./tabs.js";
 import { clock, t } from "./text.js";
 
@@ -44,11 +44,8 @@ function accounts() {
 
 function roles() {
   return h("details", { class: "card" }, h("summary", {}, t("people.allowed")),
-    h("table", { class: "rights" },
-      h("thead", {}, h("tr", {}, h("th", { scope: "col" }, t("people.permission")),
-        ROLES.map((role) => h("th", { scope: "col" }, t(`role-of.${role}`))))),
-      h("tbody", {}, model.permissions.map((row) => h("tr", {}, cell("people.permission", t(`permission.${row.name}`)),
-        ROLES.map((role) => cell(`role-of.${role}`, MARKS[row[role]])))))),
+    table({ kind: "rights", rows: model.permissions, columns: [
+      ["people.permission", (row) => t(`permission.${row.name}`)], ...ROLES.map((role) => [`role-of.${role}`, (row) => MARKS[row[role]]])] }),
     h("p", { class: "label" }, t("people.star")));
 }
 

@@ -17,11 +17,11 @@ import { may } from "./me.js";
 import { MOVE_COLUMNS, steps } from "./moving.js";
 import { drawing } from "./pair.js";
 import { fact, sign } from "./parts.js";
-import { hasTrouble, servicesCard } from "./services.js";
+import { hasTrouble, serviceLists } from "./services.js";
 import { setAsideCard } from "./setaside.js";
 import { ACTIONS, assess, offer } from "./situation.js";
 import { tabs } from "./tabs.js";
-import { clock, duration, message, number, said, t, word } from "./text.js";
+import { caller, clock, duration, message, number, said, t, word } from "./text.js";
 import { whyPanel } from "./why.js";
 
 const isLoss = ({ key }) => key.startsWith("preview.");
@@ -49,8 +49,8 @@ export function page(model) {
         move && steps(move),
         h("div", { class: "two even", "data-key": "two" }, actions(model, group, instance), losses(why, instance)),
       ]],
-      ["services", "services.and-data", [servicesCard(model, instance), setAsideCard(model)], (hasTrouble(instance) || model.setAside.length > 0) && sign("warn")],
-      instance.copies && ["backups", "clusterbackup.title", h("div", { class: "card", "data-key": "copies" }, copiesPanel(view, instance, copies[name]))],
+      ["services", "services.and-data", [serviceLists(model, [instance]), setAsideCard(model)], (hasTrouble(instance) || model.setAside.length > 0) && sign("warn")],
+      instance.copies && ["backups", "clusterbackup.title", copiesPanel(view, instance, copies[name])],
       ["past", "moves.title", h("div", { id: "past" }, past(model.moves ?? []))],
       ["last", "events.title", h("section", { class: "card", id: "last" }, eventList(events, name))],
       ["why", "instance.details", [
@@ -69,7 +69,7 @@ function nodeState({ node, state, pairState, reason }) {
 
 function held(hold) {
   return h("section", { class: "note busy", "data-key": "hold" }, sign("busy"), h("div", {},
-    h("p", {}, t("hold.who", { by: hold.by, since: clock(hold.since), reason: hold.reason })),
+    h("p", {}, t("hold.who", { by: caller(hold.by), since: clock(hold.since), reason: hold.reason })),
     h("p", {}, t("hold.until", { until: clock(hold.until), left: duration(Math.max(0, hold.leftMillis) / 1000) }))));
 }
 

@@ -1,14 +1,13 @@
 // The services and databases of an instance: how each stands, and what can be done to it on either node.
 
-import { actionMenu } from "./actionmenu.js";
-import { directorySeverity, directoryTable } from "./directories.js";
+import { directoryList, directorySeverity } from "./directories.js";
 import { h } from "./dom.js";
+import { list } from "./list.js";
 import { link } from "./listing.js";
-import { badge, cell, head } from "./parts.js";
+import { badge } from "./parts.js";
 import { serviceButtons, serviceFigures } from "./servicecontrols.js";
 import { logPanel } from "./servicelog.js";
 import { stoppedTone } from "./situation.js";
-import { sortable } from "./sorting.js";
 import { sortBy } from "./sortkey.js";
 import { bytes, duration, message, number, t, word } from "./text.js";
 
@@ -29,46 +28,49 @@ function parts(instance) {
 
 export const hasTrouble = (instance) => Object.values(parts(instance)).flat().some(grave);
 
-// `node` limits it to one node, for that node's page.
-export function servicesCard({ log }, instance, node) {
-  const [services, databases, directories] = Object.values(parts(instance)).map((all) => all.filter((one) => !node || one.node === node));
-  return h("section", { class: "card", id: !node && "services", "data-key": `services-${instance.name}` },
-    h("h2", {}, node ? link("instance", { name: instance.name }, instance.name) : t("services.and-data")),
-    services.length > 0 ? table(services.sort((a, b) => grave(b) - grave(a)), instance) : !instance.services?.length && h("p", {}, t("dashboard.no-services")),
-    log && logPanel(log),
-    databases.length > 0 && databaseTable(databases),
-    directories.length > 0 && directoryTable(directories));
+// The lists of an instance's page, or with `node` those of that node's page.
+export function serviceLists({ log }, instances, node) {
+  const found = instances.map((instance) => ({ instance, ...parts(instance) }));
+  const [services, databases, directories] = ["services", "databases", "directories"].map((kind) =>
+    found.flatMap((one) => one[kind].map((part) => ({ ...part, instance: one.instance }))).filter((one) => !node || one.node === node));
+  const where = node ? ["dashboard.instance", ({ instance: { name } }) => link("instance", { name }, name)] : ["services.node", (one) => one.node];
+  return h("div", { class: "tab-panel", id: "services", "data-key": "services" },
+    (services.length > 0 || instances.every((one) => !one.services?.length)) && serviceList(services.sort((a, b) => grave(b) - grave(a)), where, log),
+    databases.length > 0 && databaseList(databases, where),
+    directories.length > 0 && directoryList(directories, where));
 }
 
-function table(services, instance) {
-  return sortable(h("table", {},
-    h("caption", {}, t("services.title")),
-    head("services.name", "services.node", "services.condition", "services.use", "services.do"),
-    h("tbody", {}, services.map((service) => h("tr", { "data-key": `${service.name}@${service.node}` },
-      cell("services.name", h("strong", {}, service.name), service.critical && [" ", h("small", {}, t("services.critical"))]),
-      cell("services.node", service.node),
-      cell("services.condition",
+const keyOf = ({ instance, name, node }) => `${instance.name}/${name}@${node}`;
+
+function serviceList(rows, where, log) {
+  return list({
+    name: "services", title: "services.title", titled: true, rows, key: keyOf, empty: "dashboard.no-services",
+    columns: [
+      ["services.name", (service) => [h("strong", {}, service.name), service.critical && [" ", h("small", {}, t("services.critical"))]]], where,
+      ["services.condition", (service) => [
         badge(service.severity, word("condition", service.byHand ? "STOPPED_BY_HAND" : service.condition)),
         service.restarts > 0 && [" ", h("small", {}, t("services.restarts", { count: number(service.restarts) }))],
         service.problem && !service.byHand && h("p", { class: "problem" }, message(service)),
-        service.endings > 0 && h("p", { class: "because" }, t("services.endings", { count: number(service.endings) }), " ", message(service, "lastEnding"))),
-      cell("services.use", sortBy(service.use?.cpuPercent, h("small", {}, serviceFigures(service) || "–"))),
-      cell("services.do", actionMenu(`${instance.name}/${service.name}@${service.node}`, service.name, serviceButtons(service, instance))))))));
+        service.endings > 0 && h("p", { class: "because" }, t("services.endings", { count: number(service.endings) }), " ", message(service, "lastEnding"))]],
+      ["services.use", (service) => sortBy(service.use?.cpuPercent, h("small", {}, serviceFigures(service) || "–"))],
+    ],
+    menu: (service) => serviceButtons(service, service.instance), footer: log && logPanel(log),
+  });
 }
 
-function databaseTable(databases) {
-  return sortable(h("table", {},
-    h("caption", {}, t("databases.title")),
-    head("databases.name", "services.node", "databases.role", "databases.lag"),
-    h("tbody", {}, databases.map((database) => h("tr", { "data-key": `${database.name}@${database.node}` },
-      cell("databases.name", h("strong", {}, database.name), " ",
-        h("small", {}, database.engine?.toLowerCase(), " ", database.version?.split(" ")[0])),
-      cell("services.node", database.node),
-      cell("databases.role", badge(database.severity, word("role", database.role)), " ",
+function databaseList(rows, where) {
+  return list({
+    name: "databases", title: "databases.title", titled: true, rows, key: keyOf,
+    columns: [
+      ["databases.name", (database) => [h("strong", {}, database.name), " ",
+        h("small", {}, database.engine?.toLowerCase(), " ", database.version?.split(" ")[0])]], where,
+      ["databases.role", (database) => [badge(database.severity, word("role", database.role)), " ",
         database.role === "PRIMARY" && h("small", {}, word("replication", database.replication), ", ",
           t(database.standbyAttached ? "databases.attached" : "databases.detached")),
-        database.problem && h("p", { class: "problem" }, message(database))),
-      cell("databases.lag", sortBy(database.lagBytes, progress(database))))))));
+        database.problem && h("p", { class: "problem" }, message(database))]],
+      ["databases.lag", (database) => sortBy(database.lagBytes, progress(database))],
+    ],
+  });
 }
 
 function progress(database) {

@@ -3,8 +3,10 @@
 import { buttons, openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { pause, refused } from "./frame.js";
+import { list } from "./list.js";
 import { may } from "./me.js";
 import { ask, isSignedIn } from "./node.js";
+import { sortBy } from "./sortkey.js";
 import { bytes, minute, t } from "./text.js";
 
 /**
@@ -27,13 +29,16 @@ const describe = (copy) =>
  * @param {Model} model
  */
 export function setAsideCard({ setAside, setAsideProblem }) {
-  return setAside?.length > 0 && h("section", { class: "card", "data-key": "set-aside" },
-    h("h2", {}, t("set-aside.title")),
-    h("p", {}, t("set-aside.about")),
-    setAsideProblem && h("p", { class: "problem", role: "alert" }, setAsideProblem),
-    h("ul", { class: "rows" }, setAside.map((copy) => h("li", { class: "action", "data-key": copy.id },
-      h("div", {}, h("b", {}, describe(copy)), h("p", {}, h("code", {}, copy.path))),
-      may("instance.accept-loss") && h("button", { type: "button", "data-drop": copy.id }, t("set-aside.drop"), "…")))));
+  return setAside?.length > 0 && list({
+    name: "set-aside", title: "set-aside.title", titled: true, rows: setAside, describe,
+    about: [t("set-aside.about"), setAsideProblem && h("p", { class: "problem", role: "alert" }, setAsideProblem)],
+    columns: [
+      ["databases.name", (copy) => h("strong", {}, copy.database)], ["services.node", (copy) => copy.node],
+      ["generations.from", (copy) => sortBy(copy.time, minute(copy.time))], ["generations.size", (copy) => sortBy(copy.bytes, bytes(copy.bytes))],
+      ["files.path", (copy) => h("code", {}, copy.path)],
+    ],
+    menu: may("instance.accept-loss") && ((copy) => h("button", { type: "button", class: "quiet", "data-drop": copy.id }, t("set-aside.drop"), "…")),
+  });
 }
 
 /**

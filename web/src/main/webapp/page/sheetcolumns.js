@@ -1,7 +1,7 @@
 // The mapping of a spreadsheet's columns to fields, and the values that result from it.
 
 import { h } from "./dom.js";
-import { cell, head } from "./parts.js";
+import { table } from "./table.js";
 import { number, t } from "./text.js";
 
 /**
@@ -95,8 +95,8 @@ export function showChoices(report) {
 export function parsedRows(part, report) {
   const rows = report.preview.slice(0, ROWS_SHOWN);
   const title = t("sheet.values", { shown: number(rows.length), rows: number(report.rows) });
+  /** @type {import("./table.js").Column[]} */
+  const values = report.columns.map((field) => [`${part}.${field}`, (row) => row.secrets.includes(field) ? t("sheet.hidden") : row.values[field] || "–"]);
   return rows.length > 0 && h("div", { id: "sheet-values", class: "parsed", role: "region", tabindex: 0, "aria-label": title },
-    h("table", {}, h("caption", {}, title), head("sheet.row", "sheet.result", ...report.columns.map((field) => `${part}.${field}`)),
-      h("tbody", {}, rows.map((row) => h("tr", {}, cell("sheet.row", row.row), cell("sheet.result", t(`sheet.result-${row.change}`)),
-        report.columns.map((field) => cell(`${part}.${field}`, row.secrets.includes(field) ? t("sheet.hidden") : row.values[field] || "–")))))));
+    table({ caption: title, rows, columns: [["sheet.row", (row) => row.row], ["sheet.result", (row) => t(`sheet.result-${row.change}`)], ...values] }));
 }

@@ -2,14 +2,14 @@
 
 import { h } from "./dom.js";
 import { $ } from "./form.js";
-import { attempt, reload } from "./listing.js";
+import { list } from "./list.js";
+import { attempt, reload, small } from "./listing.js";
 import { ask } from "./node.js";
-import { cell, head } from "./parts.js";
 import { columnChoices, isMapped, parsedRows, showChoices, withChoice } from "./sheetcolumns.js";
 import { isBusy, progressDisplay, runJob, withProgress } from "./sheetjob.js";
-import { sortable } from "./sorting.js";
 import { sortBy } from "./sortkey.js";
-import { minute, number, t } from "./text.js";
+import { table } from "./table.js";
+import { caller, minute, number, t } from "./text.js";
 
 const ENCODINGS = ["UTF-8", "UTF-16LE", "GB18030", "Big5", "EUC-KR", "Shift_JIS", "windows-1252"];
 const UNDO_MILLIS = 600000;
@@ -40,9 +40,9 @@ function upload(dryRun) {
 function faults(report) {
   return [
     h("p", { class: "because" }, t("sheet.faulty", { rows: number(report.faultyRows) })),
-    h("table", {}, head("sheet.row", "sheet.column", "sheet.there", "sheet.instead"),
-      h("tbody", {}, report.faults.slice(0, 20).map((one) => h("tr", {}, cell("sheet.row", one.row), cell("sheet.column", t(`${hooks.part}.${one.field}`)),
-        cell("sheet.there", one.value || "–"), cell("sheet.instead", t(`sheet.fault-${one.code}`)))))),
+    table({ rows: report.faults.slice(0, 20), columns: [
+      ["sheet.row", (one) => one.row], ["sheet.column", (one) => t(`${hooks.part}.${one.field}`)],
+      ["sheet.there", (one) => one.value || "–"], ["sheet.instead", (one) => t(`sheet.fault-${one.code}`)]] }),
   ];
 }
 
@@ -63,10 +63,14 @@ function preview() {
 }
 
 function past() {
-  return sortable(h("table", {}, h("caption", {}, t("sheet.past")), head("sheet.when", "sheet.by", "sheet.rows", "sheet.do"),
-    h("tbody", {}, model.past.map((one) => h("tr", {}, cell("sheet.when", sortBy(one.at, minute(one.at))), cell("sheet.by", one.who), cell("sheet.rows", number(one.rows)),
-      cell("sheet.do", one.undone ? t("sheet.undone", { at: minute(one.undone), left: number(one.left) })
-        : h("button", { type: "button", class: "quiet", "data-sheet": "undo", "data-id": one.id, disabled: isBusy() }, t("sheet.undo"))))))));
+  return list({
+    name: "imports", title: "sheet.past", titled: true, rows: model.past,
+    columns: [
+      ["sheet.when", (one) => sortBy(one.at, minute(one.at))], ["sheet.by", (one) => caller(one.who)],
+      ["sheet.rows", (one) => [number(one.rows), Boolean(one.undone) && small(t("sheet.undone", { at: minute(one.undone), left: number(one.left) }))]],
+    ],
+    menu: (one) => !one.undone && h("button", { type: "button", class: "quiet", "data-sheet": "undo", "data-id": one.id, disabled: isBusy() }, t("sheet.undo")),
+  });
 }
 
 export function sheets(part, kind) {
@@ -75,7 +79,7 @@ export function sheets(part, kind) {
   }
   hooks = { part, kind };
   // A new key replaces the fields, so that the same file can be chosen again.
-  return h("section", { class: "card", "aria-label": t("sheet.title"), "data-key": `sheets-${drawn++}` },
+  return [h("section", { class: "card", "aria-label": t("sheet.title"), "data-key": `sheets-${drawn++}` },
     h("h2", {}, t("sheet.title")),
     h("p", { class: "label" }, t(`${part}.sheet-${kind}`)),
     h("div", { class: "file" },
@@ -85,8 +89,8 @@ export function sheets(part, kind) {
         ENCODINGS.map((one) => h("option", { value: one, selected: one === model.encoding }, one))))),
     model.mapped && !model.done && columnChoices(hooks.part, model.mapped.report),
     model.report && isMapped(model.report) && preview(),
-    progressDisplay(),
-    model.past.length > 0 && past());
+    progressDisplay()),
+  model.past.length > 0 && past()];
 }
 
 async function look(choice) {

@@ -7,11 +7,6 @@ import { parameter, setParameters } from "./urlstate.js";
 
 /** @typedef {{ column: string, descending: boolean }} Order `column` is the text key of a heading */
 
-/** The keys of headings above buttons. */
-const ACTIONS = /\.(do|actions|show)$/;
-
-/** @type {Map<string, Order>} By table, which is identified by its columns so that its order survives a redraw. */
-const chosen = new Map();
 /** @type {Map<string, ServerOrder>} */
 const paged = new Map();
 
@@ -23,26 +18,31 @@ const headingsOf = (table) => [...table.tHead?.rows[0].cells ?? []];
 /** @param {HTMLElement} heading */
 const columnOf = (heading) => heading.dataset.column ?? heading.textContent ?? "";
 
-/** @param {string} id */
-const tablesWith = (id) => [...document.querySelectorAll("table")].filter((table) => table.dataset.sortable === id);
+/**
+ * Returns the order that the URL gives a table.
+ * @param {HTMLTableElement} table
+ * @returns {Order | undefined}
+ */
+function chosenOrder(table) {
+  const chosen = parameter(table.dataset.parameter ?? "");
+  return chosen ? { column: chosen.replace(/^-/, ""), descending: chosen.startsWith("-") } : undefined;
+}
 
 /**
- * Makes a newly built table sortable and returns it. Any other element, such as the text for an empty list, is
- * returned as it is. A table that shows only a part of its list needs `serverOrder`.
- * @param {HTMLElement} table
+ * Makes a newly built table with a name sortable, and returns it. A paged one needs `serverOrder`.
+ * @param {HTMLTableElement} table
  * @param {ServerOrder} [serverOrder]
  */
 export function sortable(table, serverOrder) {
-  if (!(table instanceof HTMLTableElement) || table.tBodies[0].rows.length < 2 || serverOrder?.defaultOrder === "") {
+  if (table.tBodies[0].rows.length < 2 || serverOrder?.defaultOrder === "") {
     return table;
   }
-  const headings = headingsOf(table);
-  const id = headings.map(columnOf).join(" ");
+  const id = table.dataset.key ?? "";
   table.dataset.sortable = id;
   table.rows[0].dataset.label = t("nav.sort-by");
-  for (const heading of headings) {
+  for (const heading of headingsOf(table)) {
     const column = columnOf(heading);
-    if (serverOrder ? column in serverOrder.columns : column && !ACTIONS.test(column)) {
+    if (serverOrder ? column in serverOrder.columns : column && column !== "list.actions") {
       heading.append(h("button", { type: "button", "data-sort": column }, [...heading.childNodes]));
     }
   }
@@ -51,23 +51,10 @@ export function sortable(table, serverOrder) {
     markHeading(table, serverOrder.current());
   } else {
     [...table.tBodies[0].rows].forEach((row, position) => { row.dataset.position = String(position); });
-    const linked = parameter(table.dataset.parameter ?? "");
-    if (linked) {
-      chosen.set(id, { column: linked.replace(/^-/, ""), descending: linked.startsWith("-") });
-    }
-    sortRows(table, chosen.get(id));
+    sortRows(table, chosenOrder(table));
   }
   keepFocus(table);
   return table;
-}
-
-/**
- * Makes a table sortable unless it shows only the first rows of its list.
- * @param {HTMLTableElement} table
- * @param {number} total the length of the list
- */
-export function sortableIfComplete(table, total) {
-  return table.tBodies[0].rows.length < total ? table : sortable(table);
 }
 
 /**
@@ -107,35 +94,25 @@ function keepFocus(table) {
 
 /**
  * Goes from ascending to descending, and then back to the page's own order.
- * @param {string} id
+ * @param {HTMLTableElement} table
  * @param {string} column
  */
-function toggle(id, column) {
-  const before = chosen.get(id);
-  if (before?.column === column && before.descending) {
-    chosen.delete(id);
-  } else {
-    chosen.set(id, { column, descending: before?.column === column });
-  }
-  const order = chosen.get(id);
-  for (const table of tablesWith(id)) {
-    sortRows(table, order);
-    if (table.dataset.parameter) {
-      setParameters({ [table.dataset.parameter]: order ? `${order.descending ? "-" : ""}${column}` : "" });
-    }
-  }
+function toggle(table, column) {
+  const before = chosenOrder(table);
+  setParameters({ [table.dataset.parameter ?? ""]: before?.column !== column ? column : before.descending ? "" : `-${column}` });
+  sortRows(table, chosenOrder(table));
 }
 
 document.addEventListener("click", ({ target }) => {
   const button = target instanceof Element ? target.closest("button") : null;
   const column = button?.dataset.sort;
-  const id = button?.closest("table")?.dataset.sortable;
-  if (column && id) {
-    const serverOrder = paged.get(id);
+  const table = button?.closest("table");
+  if (column && table) {
+    const serverOrder = paged.get(table.dataset.sortable ?? "");
     if (serverOrder) {
       serverOrder.toggle(column);
     } else {
-      toggle(id, column);
+      toggle(table, column);
     }
   }
 });

@@ -72,6 +72,12 @@ export function message(holder, field = "problem") {
   return translated(holder[`${field}Message`], holder[field]);
 }
 
+/**
+ * Returns who did something, which the node records as "NAME from ADDRESS", in the reader's language.
+ * @param {string | null | undefined} by
+ */
+export const caller = (by) => by?.replace(/^(.*?) from (.*)/, (whole, name, address) => t("caller", { name, address }));
+
 function humanised(name) {
   return /^[A-Z0-9_]+$/.test(name) ? name.toLowerCase().replaceAll("_", " ") : name;
 }

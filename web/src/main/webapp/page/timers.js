@@ -6,9 +6,9 @@ import { complaints, openPage, pause, readUntilAnswered, refused } from "./frame
 import { loading } from "./loading.js";
 import { may } from "./me.js";
 import { Refusal, ask, isSignedIn } from "./node.js";
-import { cell, head } from "./parts.js";
 import { sortable } from "./sorting.js";
 import { sortBy } from "./sortkey.js";
+import { table } from "./table.js";
 import { duration, has, t } from "./text.js";
 
 // In the order in which somebody asks: who takes over when, what counts as down, how long a step may take, clients.
@@ -101,11 +101,14 @@ const sums = () => (model.told.outages.length > 0 ? model.told : model.last ?? m
 const sum = (summands) => summands.map((one) => `${one.name} ${seconds(one.millis)}`).join(" + ");
 
 function everyFault() {
-  return h("details", { class: "card" }, h("summary", {}, t("timers.all")), sortable(h("table", {},
-    head("timers.fault", "timers.usual", "timers.longest", "timers.sum"),
-    h("tbody", {}, sums().filter((one) => !needsOperator(one.fault)).map((one) => h("tr", { "data-key": one.fault },
-      cell("timers.fault", t(`fault.${one.fault}`)), cell("timers.usual", sortBy(one.expectedMillis, seconds(one.expectedMillis))),
-      cell("timers.longest", sortBy(one.worstMillis, seconds(one.worstMillis))), cell("timers.sum", sortBy(one.expectedMillis, h("small", {}, sum(one.expected))))))))));
+  return h("details", { class: "card" }, h("summary", {}, t("timers.all")), sortable(table({
+    name: "faults", rows: sums().filter((one) => !needsOperator(one.fault)), key: (one) => one.fault,
+    columns: [
+      ["timers.fault", (one) => t(`fault.${one.fault}`)], ["timers.usual", (one) => sortBy(one.expectedMillis, seconds(one.expectedMillis))],
+      ["timers.longest", (one) => sortBy(one.worstMillis, seconds(one.worstMillis))],
+      ["timers.sum", (one) => sortBy(one.expectedMillis, h("small", {}, sum(one.expected)))],
+    ],
+  })));
 }
 
 function outages() {

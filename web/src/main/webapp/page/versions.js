@@ -6,7 +6,7 @@ import { h } from "./dom.js";
 import { choice, keep } from "./listing.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
-import { both, message, t } from "./text.js";
+import { both, caller, message, t } from "./text.js";
 
 const TIMEOUT_MILLIS = 20000;
 
@@ -23,7 +23,7 @@ function entry(revision, index) {
   const label = index === 0 ? t("configuration.current", { version }) : version;
   return h("li", { "data-key": version },
     h("div", {},
-      h("details", {}, h("summary", {}, t("configuration.by", { version: label, by, node, time: both(revision.time) })),
+      h("details", {}, h("summary", {}, t("configuration.by", { version: label, by: caller(by), node, time: both(revision.time) })),
         h("pre", { class: "diff", tabindex: 0, role: "group", "aria-label": version }, revision.document)),
       revision.summary && h("p", {}, message(revision, "summary")),
       h("p", { class: "actions" },

@@ -68,7 +68,7 @@ function edit(user) {
 
 openListing({
   title: "presence.users", needs: "presence.users", read,
-  contents: () => tabs(["list", "dashboard.users", users()], may("presence.change") && ["import", "sheet.title", sheets("presence", "users")]),
+  contents: () => tabs(["list", "policy.list-users", users()], may("presence.change") && ["import", "sheet.title", sheets("presence", "users")]),
   clicks: {
     add: () => edit(),
     change: (name) => edit(rows.rows.find((one) => one.name === name)),

@@ -10,7 +10,7 @@ import { may } from "../page/me.js";
 import { request } from "../page/request.js";
 import { sortBy } from "../page/sortkey.js";
 import { objectBar, tabs } from "../page/tabs.js";
-import { t } from "../page/text.js";
+import { caller, t } from "../page/text.js";
 import { parameter } from "../page/urlstate.js";
 import { valueOf } from "../totp/setup.js";
 import { VERDICT_TONES, report } from "./report.js";
@@ -69,7 +69,7 @@ function editSchedule(instance) {
     { schedule: valueOf("ask-when"), zone: valueOf("ask-zone"), window: stored && written(stored.windowMillis), ...settings() }), "ask-when");
 }
 
-/** @type {import("../page/list.js").Column[]} */
+/** @type {import("../page/table.js").Column[]} */
 const COLUMNS = [
   ["dashboard.instance", ({ instance: name }) => link("instance", { name }, name)], ["rehearse.report.mode", (one) => t(`rehearsals.mode-${one.settings.mode}`)],
 ];
@@ -81,7 +81,7 @@ function lists() {
       name: "reports", title: "rehearsals.reports", rows: model.rehearsals, actions: allowed && [button("rehearsals.start", "start", "", "main")],
       filters: [{ name: "instance", label: "dashboard.instance", options: [["", t("events.all-instances")], ...model.instances] }],
       columns: [["rehearse.report.time", (one) => sortBy(one.started, link("rehearsals", { id: one.id }, dateAndTime(one.started)))], ...COLUMNS,
-        ["availability.result", ({ verdict }) => mark(VERDICT_TONES[verdict], t(`rehearse.report.verdict.${verdict}`))], ["rehearse.report.by", (one) => one.by]],
+        ["availability.result", ({ verdict }) => mark(VERDICT_TONES[verdict], t(`rehearse.report.verdict.${verdict}`))], ["rehearse.report.by", (one) => caller(one.by)]],
     })],
     ["schedules", "rehearsals.schedule", list({
       name: "schedules", title: "rehearsals.schedule", rows: model.schedules, key: (one) => one.instance,

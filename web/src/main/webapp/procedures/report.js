@@ -9,7 +9,7 @@ import { may } from "../page/me.js";
 import { MOVE_COLUMNS } from "../page/moving.js";
 import { fact, sign } from "../page/parts.js";
 import { sortBy } from "../page/sortkey.js";
-import { clock, message, number, t } from "../page/text.js";
+import { caller, clock, message, number, t } from "../page/text.js";
 
 /**
  * @typedef {{ mode: string, stayMillis: number, maxOutageMillis: number }} Settings
@@ -35,7 +35,7 @@ export function report(rehearsal) {
         h("p", {}, withCommands((result ? message(result) : message(rehearsal, "activity")) ?? ""))),
       !result && !cancelledBy && may("instance.move") && button("rehearsals.cancel", "cancel", id, "")),
     h("section", { class: "card" }, h("dl", {},
-      fact("rehearse.report.id", id), fact("rehearse.report.mode", t(`rehearsals.mode-${settings.mode}`)), fact("rehearse.report.by", by),
+      fact("rehearse.report.id", id), fact("rehearse.report.mode", t(`rehearsals.mode-${settings.mode}`)), fact("rehearse.report.by", caller(by)),
       fact("rehearse.report.time", dateAndTime(started), result && ` – ${clock(result.ended)}`),
       active && [fact("rehearse.report.nodes", `${active}, ${standby}`), fact("rehearse.report.max-outage", time(settings.maxOutageMillis)),
         fact("rehearse.report.versions", Object.entries(versions).map((one) => one.join(" ")).join(", "))],

@@ -12,7 +12,7 @@ import { may } from "../page/me.js";
 import { Refusal, ask } from "../page/node.js";
 import { fact, sign } from "../page/parts.js";
 import { request } from "../page/request.js";
-import { message, t } from "../page/text.js";
+import { caller, message, t } from "../page/text.js";
 import { valueOf } from "../totp/setup.js";
 
 /**
@@ -139,7 +139,7 @@ function progress(upgrade) {
         state === "RUNNING" && small(t("upgrades.restarts"))),
       may("cluster.upgrade") && h("p", { class: "buttons" }, state === "RUNNING" && button("upgrades.pause", "pause"),
         state === "PAUSED" && button("upgrades.resume", "resume", "", "main"), !rollback && button("upgrades.rollback", "rollback"))),
-    card("rehearse.report.id", h("dl", {}, fact("rehearse.report.by", by), fact("rehearse.report.time", dateAndTime(started)),
+    card("rehearse.report.id", h("dl", {}, fact("rehearse.report.by", caller(by)), fact("rehearse.report.time", dateAndTime(started)),
       fact("availability.backup", archive ?? "–")), stepList(upgrade, position, TONES[state])),
   ];
 }

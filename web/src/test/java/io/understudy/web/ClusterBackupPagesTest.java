@@ -169,13 +169,13 @@ class ClusterBackupPagesTest {
                                 List.of(),
                                 null));
         user.visit("cluster-backup.html");
-        user.sees(".coverage", "zabbix.hosts differs");
-        user.sees(".coverage", "Not included: " + MARKUP);
+        user.sees("[data-list=coverage]", "zabbix.hosts differs");
+        user.sees("[data-list=coverage]", "Not included: " + MARKUP);
         assertEquals(2, user.count(".timeline rect"));
 
         browser.click("[data-backup=drill]");
         user.confirm();
-        user.sees(".coverage", "Last restore drill passed");
+        user.sees("[data-list=coverage]", "Last restore drill passed");
         browser.click("[data-backup=compare]");
         user.sees("#backup-run", "same data");
 
@@ -259,7 +259,7 @@ class ClusterBackupPagesTest {
         user.enter("bandwidth", "20");
         browser.look("backup-schedule");
         browser.click(SAVE);
-        user.sees(".coverage", "Off-site target: vault:campus");
+        user.sees("[data-list=coverage]", "Off-site target: vault:campus");
         assertEquals(
                 new BackupScheduleChange(
                         null,

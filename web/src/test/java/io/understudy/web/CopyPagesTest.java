@@ -59,7 +59,8 @@ class CopyPagesTest {
                "name": "nms", "home": "alpha", "backup": "beta", "assigned": "alpha",
                "active": "alpha", "promotable": true, "copies": true, "cold": true,
                "promotableReasons": [], "inSync": [], "services": [], "databases": [],
-               "actions": []}]}
+               "actions": [], "headline": {"situation": "normal", "gravity": "GOOD", "instance": "nms",
+                 "what": {"key": "what.normal", "text": "nms.", "values": {}}}}]}
             """;
 
     private static final ObjectMapper JSON =
@@ -266,6 +267,10 @@ class CopyPagesTest {
         server.copies.told = CopySamples.copies("alpha", true);
         browser.until("document.querySelector('.parts progress')");
         assertTrue(text(".parts").contains("last run"));
+        browser.language("zh-CN");
+        String heading = text("[data-key=runs] h2");
+        browser.language("en");
+        assertTrue(heading.contains("10.77.9.14") && !heading.contains("from"), heading);
         browser.value("scrollTo(0, 0)");
         browser.look("copies-running");
         assertEquals(

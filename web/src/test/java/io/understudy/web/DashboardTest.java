@@ -209,16 +209,16 @@ class DashboardTest {
 
             seesChartsWithOneAxisAndAMove(user);
             user.visit("availability.html?month=2026-01");
-            user.sees("#report-outages", "No quorum");
-            user.sees("#report-outages", "Ongoing");
-            user.sees("#report-services", "nms / radius");
-            user.sees("#report-service-outages", "radius");
-            user.sees("#report-verifications", ConsoleUser.MARKUP);
+            user.sees("[data-list=outages]", "No quorum");
+            user.sees("[data-list=outages]", "Ongoing");
+            user.sees("[data-list=services]", "nms / radius");
+            user.sees("[data-list=service-outages]", "radius");
+            user.sees("[data-list=verifications]", ConsoleUser.MARKUP);
             browser.look("availability");
             assertTrue(user.download("#report-csv").contains("NO_MAJORITY"));
             user.visit("availability.html?month=2025-12");
             user.sees("#report-summary .dash-figures", "Unknown");
-            user.sees("#report-outages", "no records");
+            user.sees("[data-list=outages]", "no records");
         }
     }
 

@@ -138,6 +138,10 @@ class InstancePageTest {
                 Pair.group(instance.replaceFirst("\\{", "{\"cold\": true, \"copies\": true,"));
         server.copies.told = CopySamples.copies("alpha", false);
         visit(NMS);
+        browser.tab("backups");
+        says("[data-list=copies] .toolbar", "Back up now");
+        browser.look("instance-backups");
+        browser.tab("overview");
         says("[data-key=SWITCHOVER]", "Services are down until a final backup");
         says("[data-key=SWITCHOVER]", "No data loss.");
         browser.click("[data-do=SWITCHOVER]");
@@ -207,7 +211,7 @@ class InstancePageTest {
                 Pair.group(files + Pair.instance("nms", "alpha", "GOOD", "normal").substring(1));
         visit(NMS);
         browser.tab("services");
-        says("section#services", "/var/www/<b>");
+        says("[data-list=directories]", "/var/www/<b>");
         says("#services", "42 s (limit 30 s)");
         says("#services .problem", "mount or create it");
         browser.value("document.querySelector('#services').scrollIntoView()");
@@ -227,13 +231,13 @@ class InstancePageTest {
                         "/var/lib/understudy/databases/nms/nms/data.aside-" + stamp));
         visit(NMS);
         browser.tab("services");
-        says("[data-key=set-aside]", "nms on beta");
-        browser.value("document.querySelector('[data-key=set-aside]').scrollIntoView()");
+        says("[data-list=set-aside]", "48 MB");
+        browser.value("document.querySelector('[data-list=set-aside]').scrollIntoView()");
         browser.look("instance-set-aside");
         browser.click("[data-drop]");
         says("#ask", "lost permanently");
         browser.click("#ask button[value=yes]");
-        browser.until("!document.querySelector('[data-key=set-aside]')");
+        browser.until("!document.querySelector('[data-list=set-aside]')");
         assertEquals(List.of(), server.node.setAside);
     }
 
@@ -337,6 +341,8 @@ class InstancePageTest {
         browser.tab("services");
         browser.click("[data-log=desk]");
         says(".tail h3", "Log of desk on beta");
+        says("[data-list=services] tbody a", "nms");
+        browser.look("node-services");
     }
 
     @Test

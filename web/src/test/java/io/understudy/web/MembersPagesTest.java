@@ -11,6 +11,7 @@ import io.understudy.node.task.JobHandle;
 import io.understudy.text.Phrase;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.FakeHosts;
+import io.understudy.web.node.Pair;
 import io.understudy.web.text.Texts;
 import java.nio.file.Path;
 import java.util.List;
@@ -148,7 +149,11 @@ class MembersPagesTest {
                 false,
                 false,
                 List.of(),
-                null,
+                Pair.group(Pair.instance("nms", "alpha", "GOOD", "normal"))
+                        .get(0)
+                        .instances()
+                        .get(0)
+                        .headline(),
                 List.of());
     }
 

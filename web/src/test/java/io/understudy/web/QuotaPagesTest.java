@@ -97,10 +97,10 @@ class QuotaPagesTest {
         browser.press(Browser.Key.ENTER);
         reads(browser, "1 in use, 0 reserved, 13 free");
         browser.look("quotas");
-        click(browser, "[data-what=leases]");
-        browser.until("document.querySelector('#ask[open]')?.innerText.includes('10.8.0.5')");
+        click(browser, "[data-list=pools] tbody a");
+        browser.until(
+                "document.querySelector('[data-list=leases]')?.innerText.includes('10.8.0.5')");
         browser.look("pool-leases");
-        browser.press(Browser.Key.ESCAPE);
         browser.value("location.href = 'quotas.html?name=v2-0001'");
         reads(browser, "v2-0001 cannot log in now: quota used up");
         browser.look("user-usage");

@@ -233,13 +233,13 @@ class SearchAndSortingTest {
         user.sees("main", "commonmark-java");
         browser.value(
                 """
-                Promise.all(["dom", "listing", "sorting", "sortkey", "text"].map((name) => import(`/page/${name}.js`))).then((modules) => {
+                Promise.all(["dom", "table", "sorting", "sortkey", "text"].map((name) => import(`/page/${name}.js`))).then((modules) => {
                   const { h, morph, table, sortable, sortBy, bytes, clock, number } = Object.assign({}, ...modules);
                   window.rows = [["a", 1200, 2e9, "2025-04-01", "2001:db8::10"], ["b", 90, 9e5, "2025-12-01", "10.0.0.10"],
                     ["c", 300, null, "2025-02-01", "2001:db8::a"], ["d", 5, 3e6, "2024-08-01", "10.0.0.9/32"]];
-                  window.redraw = () => morph(document.getElementById("all"), h("main", { id: "all" }, sortable(table(rows, "",
+                  window.redraw = () => morph(document.getElementById("all"), h("main", { id: "all" }, sortable(table({ name: "test", rows, columns: [
                     ["name", (row) => row[0]], ["count", (row) => number(row[1])], ["size", (row) => sortBy(row[2], bytes(row[2]))],
-                    ["time", (row) => sortBy(row[3], clock(row[3]))], ["address", (row) => row[4]]))));
+                    ["time", (row) => sortBy(row[3], clock(row[3]))], ["address", (row) => row[4]]] }))));
                   redraw();
                 })
                 """);
@@ -253,6 +253,35 @@ class SearchAndSortingTest {
         user.sees("[aria-sort=descending]", "size");
         assertEquals("abcd", namesAfterClick("size"));
         assertEquals(0, user.count("[aria-sort]"));
+    }
+
+    @Test
+    void aListThatLacksRowsIsNeitherSortedNorSearched() {
+        user.visit("about.html");
+        user.sees("main", "commonmark-java");
+        browser.value(
+                """
+                import("/page/list.js").then(({ list }) => {
+                  const rows = [..."abcdefghijkl"].map((name) => ({ name }));
+                  const columns = [["aaa.name", (row) => row.name]];
+                  document.getElementById("all").replaceChildren(...[["whole", 12], ["partial", 30]]
+                    .map(([name, total]) => list({ name, title: { text: name }, rows, total, columns })));
+                })
+                """);
+        user.sees("[data-list=partial]", "12 of 30");
+        assertEquals(0, user.count("[data-list=partial] :is([data-sort], [type=search])"));
+        assertEquals(2, user.count("[data-list=whole] :is([data-sort], [type=search])"));
+    }
+
+    @Test
+    void theUrlKeepsTheOrderOfAList() {
+        user.visit("about.html");
+        browser.click("[data-sort='about.part']");
+        browser.click("[data-sort='about.part']");
+        String descending = names();
+        user.visit("about.html" + browser.value("location.search").asText());
+        user.sees("[data-list=parts] [aria-sort=descending]", "");
+        assertEquals(descending, names());
     }
 
     private static String namesAfterClick(String column) {

@@ -66,7 +66,7 @@ public final class Pair {
              "headline": {"situation": "%4$s", "gravity": "%3$s", "instance": "%1$s",
                "what": {"key": "what.%4$s", "text": "%1$s.", "values":
                  {"instance": "%1$s", "active": %2$s, "other": "%5$s", "home": "alpha",
-                  "gone": "alpha", "seen": "beta"}},
+                  "gone": "alpha", "seen": "beta", "service": "desk"}},
                "sinceMillis": 720000, "why": {"key": "why.normal", "text": "Why."},
                "next": {"key": "advice.normal", "text": "Next."}}}
             """;
