@@ -583,6 +583,9 @@ public final class Headlines {
 
     /** Promises a takeover only if the standby could take over. */
     private static String whileRestarting(Observed o) {
+        if (ServiceHealth.failsWithNewSettings(o)) {
+            return "next.new-settings";
+        }
         boolean ready = o.instance().promotable() && !StandbyReadiness.lacksData(o);
         return ready ? "next.service-restarting" : "next.fix-service";
     }

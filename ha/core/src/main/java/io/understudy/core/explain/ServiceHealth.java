@@ -20,6 +20,15 @@ final class ServiceHealth {
         return where(o, s -> onActive(o, s) && s.critical() && !isCheck(s) && isDown(s));
     }
 
+    /** Whether all {@link #restarting} services were started by an operator after a change. */
+    static boolean failsWithNewSettings(Observed o) {
+        return restarting(o).stream()
+                .allMatch(
+                        s ->
+                                s.problem() != null
+                                        && s.problem().find("heard.new-settings").isPresent());
+    }
+
     /** Critical checks of the active node that fail, such as that of a volume. */
     static List<Service> failingChecks(Observed o) {
         return where(o, s -> onActive(o, s) && s.critical() && isCheck(s) && isDown(s));

@@ -79,6 +79,11 @@ final class ServiceVersions {
         return configuration;
     }
 
+    /** Returns the configuration of what runs, or would. */
+    ServiceConfiguration started() {
+        return present.of();
+    }
+
     Timers timers() {
         return timers;
     }

@@ -69,6 +69,15 @@ final class SupervisedService {
     /** Whether its failure moves nothing, because it would fail on the other node too. */
     private boolean tolerated;
 
+    /** The settings with which it last worked on this node. */
+    private Optional<ServiceConfiguration> proven = Optional.empty();
+
+    /**
+     * Whether an operator has started it with other settings, which have not worked yet. Its
+     * failure then moves nothing, because the standby would start it with the same ones.
+     */
+    private boolean onTrial;
+
     private BooleanSupplier othersWork = () -> false;
     private long since;
     private long launched;
@@ -151,13 +160,16 @@ final class SupervisedService {
     /** Returns what is known of it; how often it failed also where it was moved away since. */
     ServiceFacts facts(long now) {
         boolean stopped = condition == ServiceCondition.STOPPED;
+        boolean stays = onTrial && isCritical() && condition == ServiceCondition.FAILED;
         return new ServiceFacts(
                 configuration().name(),
                 isCritical(),
-                condition,
+                stays ? ServiceCondition.DOWN : condition,
                 restarts,
                 stopped ? Optional.empty() : body().processes().stream().findFirst(),
-                problem,
+                onTrial && isCritical() && condition != ServiceCondition.RUNNING
+                        ? problem.map(why -> Phrase.of("heard.new-settings", why))
+                        : problem,
                 idle,
                 endingsOfLate(now));
     }
@@ -172,7 +184,7 @@ final class SupervisedService {
     }
 
     boolean hasFailedCritically() {
-        return condition == ServiceCondition.FAILED && isCritical();
+        return condition == ServiceCondition.FAILED && isCritical() && !onTrial;
     }
 
     /** Moves on by what is known and says what to do; a step makes the service busy. */
@@ -195,6 +207,11 @@ final class SupervisedService {
         probing = step == Step.PROBE;
         probeFrozen = false;
         ticket++;
+        if (step == Step.LAUNCH && onTrial && !hasNewSettings()) {
+            // After a rollback it gets an ordinary start, whose failure counts.
+            onTrial = false;
+            condition = ServiceCondition.STOPPED;
+        }
         if (step == Step.LAUNCH) {
             launching = new CompletableFuture<>();
             versions.begun();
@@ -272,6 +289,7 @@ final class SupervisedService {
                 since = now;
                 nextProbe = usual;
             }
+            prove(now);
             problem = Optional.empty();
             if (result.hasProblem()) {
                 complain(result.problem());
@@ -307,6 +325,7 @@ final class SupervisedService {
 
     void stopped() {
         tolerated = false;
+        onTrial = false;
         busy = false;
         condition = ServiceCondition.STOPPED;
         problem = Optional.empty();
@@ -320,6 +339,11 @@ final class SupervisedService {
         stopped();
         endings = Optional.empty();
         idle = false;
+        onTrial = hasNewSettings();
+    }
+
+    private boolean hasNewSettings() {
+        return proven.filter(settings -> !settings.runsLike(configuration())).isPresent();
     }
 
     /** It could not be stopped; it goes on counting as running. */
@@ -372,6 +396,7 @@ final class SupervisedService {
         if (condition == ServiceCondition.FAILED) {
             condition = ServiceCondition.STOPPED;
         }
+        onTrial |= condition == ServiceCondition.STOPPED && hasNewSettings();
     }
 
     boolean busy() {
@@ -409,7 +434,16 @@ final class SupervisedService {
         return probeIfDue(now);
     }
 
+    /** For a service that runs. New settings must work for a while. */
+    private void prove(long now) {
+        onTrial &= now - since < CALM.toNanos();
+        if (!onTrial) {
+            proven = Optional.of(versions.started());
+        }
+    }
+
     private Step whileRunning(long now) {
+        prove(now);
         if (processEnded()) {
             return ended(now, restarts == 0 ? now : now + spacing());
         }
@@ -470,14 +504,15 @@ final class SupervisedService {
 
     /** A critical failure is the recovery manager's to settle; others are tried again, calmly. */
     private Step whileFailed(long now) {
-        if (isCritical() && !handsOff) {
+        if (hasFailedCritically() && !handsOff) {
             return Step.NOTHING;
         }
         if (handsOff) {
             boolean gone = processEnded() && !versions.kind().isOutside();
             return gone ? Step.NOTHING : probeIfDue(now);
         }
-        if (versions.kind().isOutside() && now - nextAttempt >= 0) {
+        if (onTrial && versions.waitsForStart()
+                || versions.kind().isOutside() && now - nextAttempt >= 0) {
             return Step.LAUNCH;
         }
         if (versions.kind() == ServiceKind.PROBE || !processEnded() && !staysUnresponsive()) {

@@ -30,9 +30,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The effect of a change of configuration on services that run. */
 class ChangedServiceTest {
@@ -48,6 +51,7 @@ class ChangedServiceTest {
     private final JdbcProber jdbc = new JdbcProber();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService workers = Executors.newFixedThreadPool(3);
+    private final AtomicLong skipped = new AtomicLong();
     private ServiceRunner runner;
 
     @AfterEach
@@ -108,7 +112,7 @@ class ChangedServiceTest {
                                 jdbc),
                         new Ticks(timer, ServiceRunner.TICK),
                         workers,
-                        System::nanoTime,
+                        () -> System.nanoTime() + skipped.get(),
                         facts -> {});
         runner.startAll(new Epoch(1)).toCompletableFuture().get(15, TimeUnit.SECONDS);
     }
@@ -161,6 +165,73 @@ class ChangedServiceTest {
         awaitAnother("web", before);
         assertEquals(List.of("old", "new"), journal());
         assertEquals(List.of(), runner.waiting());
+    }
+
+    private static ServiceConfiguration running(String script) {
+        return Configured.service(
+                "web",
+                ServiceKind.PROCESS,
+                List.of("sh", "-c", script),
+                List.of(),
+                Map.of(),
+                new Probe.Alive(),
+                true,
+                Duration.ofSeconds(1),
+                0);
+    }
+
+    private void awaitFailure() throws Exception {
+        Wait.until(
+                "the failure",
+                LIMIT,
+                () -> facts("web").problem().flatMap(why -> why.find("heard.see-log")).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBrokenCommandThatAnOperatorStartsMovesNothingUntilItIsRolledBack(boolean stoppedFirst)
+            throws Exception {
+        start(running("exec sleep 300"));
+        long before = pid("web");
+        if (stoppedFirst) {
+            runner.stopByHand("web").toCompletableFuture().get(15, TimeUnit.SECONDS);
+            configure(running("exit 127"));
+            runner.startByHand("web");
+        } else {
+            configure(running("exit 127"));
+            runner.restartByHand("web").toCompletableFuture().get(15, TimeUnit.SECONDS);
+        }
+        awaitFailure();
+        assertEquals(ServiceCondition.DOWN, facts("web").condition());
+        assertTrue(facts("web").critical());
+
+        configure(running("exec sleep 300"));
+        awaitAnother("web", before);
+        ProcessHandle.of(pid("web")).orElseThrow().destroyForcibly();
+        awaitFailure();
+        assertEquals(ServiceCondition.FAILED, facts("web").condition());
+    }
+
+    @Test
+    void aBrokenCommandAfterACrashIsAnOrdinaryFailure() throws Exception {
+        start(running("exec sleep 300"));
+        configure(running("exit 127"));
+        ProcessHandle.of(pid("web")).orElseThrow().destroyForcibly();
+        awaitFailure();
+        assertEquals(ServiceCondition.FAILED, facts("web").condition());
+    }
+
+    @Test
+    void aNewCommandThatHasWorkedFailsOverAgain() throws Exception {
+        start(running("exec sleep 300"));
+        long before = pid("web");
+        configure(running("exec sleep 301"));
+        runner.restartByHand("web").toCompletableFuture().get(15, TimeUnit.SECONDS);
+        awaitAnother("web", before);
+        skipped.addAndGet(Duration.ofSeconds(11).toNanos());
+        ProcessHandle.of(pid("web")).orElseThrow().destroyForcibly();
+        awaitFailure();
+        assertEquals(ServiceCondition.FAILED, facts("web").condition());
     }
 
     @Test
