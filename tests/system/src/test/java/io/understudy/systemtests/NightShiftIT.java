@@ -398,6 +398,17 @@ class NightShiftIT {
         Advice.await(cluster, Layout.ALPHA, "undo the change").followOn(Layout.BETA);
         Advice.awaitNoAlarm(cluster);
 
+        long database = cluster.postgres(Layout.ALPHA);
+        cluster.apply(broken);
+        WokenReader.await(cluster, Layout.ALPHA, "change-waiting");
+        String failed =
+                WokenReader.run(
+                        1, cluster, Layout.BETA, "service", "restart", "play", "ticket-desk");
+        assertTrue(failed.contains("first start with new settings"), failed);
+        Advice.await(cluster, Layout.BETA, "If that is the cause").followOn(Layout.BETA);
+        cluster.awaitNormal();
+        assertEquals(database, cluster.postgres(Layout.ALPHA), "the instance has moved");
+
         cluster.apply(broken);
         WokenReader.await(cluster, Layout.ALPHA, "change-waiting");
         // A service goes on as it was started, until it fails for any reason.

@@ -203,6 +203,11 @@ final class WokenReader implements AutoCloseable {
      * has begun.
      */
     static String run(Cluster cluster, String node, String... command) {
+        return run(0, cluster, node, command);
+    }
+
+    /** Runs a command that must end with this exit code. */
+    static String run(int expected, Cluster cluster, String node, String... command) {
         List<String> words = new ArrayList<>(List.of(command));
         words.addAll(List.of("--url", cluster.layout().url(node), "--token-file"));
         words.add(cluster.layout().token(node).toString());
@@ -219,7 +224,7 @@ final class WokenReader implements AutoCloseable {
                         false);
         int status = Main.run(words.toArray(String[]::new), console);
         String output = written.toString(StandardCharsets.UTF_8);
-        assertEquals(0, status, () -> words + ": " + output);
+        assertEquals(expected, status, () -> words + ": " + output);
         return output;
     }
 

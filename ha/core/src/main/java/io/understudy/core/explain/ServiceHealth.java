@@ -22,11 +22,7 @@ final class ServiceHealth {
 
     /** Whether all {@link #restarting} services were started by an operator after a change. */
     static boolean failsWithNewSettings(Observed o) {
-        return restarting(o).stream()
-                .allMatch(
-                        s ->
-                                s.problem() != null
-                                        && s.problem().find("heard.new-settings").isPresent());
+        return restarting(o).stream().allMatch(Service::failsWithNewSettings);
     }
 
     /** Critical checks of the active node that fail, such as that of a volume. */

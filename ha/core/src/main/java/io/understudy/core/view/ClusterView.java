@@ -426,7 +426,19 @@ public record ClusterView(
             Use use,
             int endings,
             @EnglishInJson Phrase lastEnding,
-            String keyFingerprint) {}
+            String keyFingerprint) {
+
+        /** Returns whether it was started by hand after a change, and has not worked since. */
+        public boolean failsWithNewSettings() {
+            return problem != null && problem.find("heard.new-settings").isPresent();
+        }
+
+        /** Returns whether its restarts are used up. With new settings it then stays DOWN. */
+        public boolean restartsFailed() {
+            return "FAILED".equals(condition)
+                    || (failsWithNewSettings() && problem.find("heard.see-log").isPresent());
+        }
+    }
 
     /**
      * What a service uses, some seconds old at most; each is null where it is not known or does not

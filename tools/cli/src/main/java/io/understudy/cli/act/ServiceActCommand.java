@@ -146,7 +146,8 @@ public final class ServiceActCommand extends RemoteCommand {
                 }
                 return ExitCode.DONE;
             }
-            if (condition.equals("FAILED") && took.compareTo(OLD) > 0) {
+            if (now.filter(ClusterView.Service::restartsFailed).isPresent()
+                    && took.compareTo(OLD) > 0) {
                 String why =
                         now.get().problem() == null
                                 ? condition
