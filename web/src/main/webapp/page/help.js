@@ -40,7 +40,7 @@ const SECTIONS = {
   "pairing": "install/cluster.html#in-the-browser",
   "protect": "operate/protect-application.html#protect-an-application",
   "people": "operate/accounts.html#accounts-and-api-tokens",
-  "presence/chat-users": "services/chat.html#homes",
+  "presence/chat-users": "services/chat.html#users",
   "presence/presence": "services/chat.html#failover-and-switchover",
   "rehearsals": "operate/rehearsal.html#rehearse-now",
   "services": "services/README.html#built-in-services",

@@ -84,13 +84,14 @@ final class DatabaseKeys {
                                 WITHOUT,
                                 ALONE,
                                 d -> d.run().filter(waits).map(r -> r.withoutStandby()))
-                        .describe("continue", "`wait`: no commit without the standby")
+                        .describe(
+                                "continue",
+                                "`wait`: no commit without the standby; also written `without-standby`")
                         .orElse(WithoutStandby.CONTINUE);
         int usualPort = (engine.isMySqlFamily() ? Engine.MARIADB : Engine.POSTGRESQL).usualPort();
         int port =
                 keys.or("port", PORT, usualPort, d -> d.run().get().port())
-                        .describe(
-                                "where it listens, on both nodes; also written `without-standby`");
+                        .describe("where it listens, on both nodes");
         Map<String, String> settings =
                 keys.rare("settings", SETTINGS, Map.of(), d -> d.run().get().settings())
                         .describe("PostgreSQL parameters, applied on both nodes");
