@@ -156,10 +156,10 @@ public class ClusterBackupResource {
             throws RefusedException {
         requireSecure(request);
         ClusterBackups.Download download = source.backups().download(name);
-        // An incremental archive is converted as it is sent.
-        Long length = download.archive().addedBytes() == null ? download.archive().bytes() : null;
         return Response.ok(download.content(), MediaType.APPLICATION_OCTET_STREAM)
-                .header(HttpHeaders.CONTENT_LENGTH, length)
+                .header(HttpHeaders.CONTENT_LENGTH, download.bytes())
+                // After a failure, the client would otherwise wait for the missing bytes.
+                .header("Connection", "close")
                 .header(
                         HttpHeaders.CONTENT_DISPOSITION,
                         "attachment; filename=\"" + download.archive().name() + "\"")

@@ -252,7 +252,7 @@ public final class FakeClusterBackups implements ClusterBackups {
 
     @Override
     public Download download(String archive) throws RefusedException {
-        return new Download(find(archive), new ByteArrayInputStream(CONTENT));
+        return new Download(find(archive), CONTENT.length, new ByteArrayInputStream(CONTENT));
     }
 
     @Override

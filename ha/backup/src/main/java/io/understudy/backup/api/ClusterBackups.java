@@ -42,8 +42,8 @@ public interface ClusterBackups {
         }
     }
 
-    /** An archive that is open for reading. The caller closes the stream. */
-    record Download(BackupArchive archive, InputStream content) {}
+    /** A self-contained archive that is open for reading. The caller closes the stream. */
+    record Download(BackupArchive archive, long bytes, InputStream content) {}
 
     /** Returns the state from memory. */
     ClusterBackupView status(Locale locale) throws RefusedException;
@@ -94,7 +94,7 @@ public interface ClusterBackups {
     /** Returns a stage that completes when a run has ended; at once for one of another node. */
     CompletionStage<BackupRun> completion(String id) throws RefusedException;
 
-    /** Opens an archive of any node. */
+    /** Opens an archive of any node. An incremental one is read through first. */
     Download download(String archive) throws RefusedException;
 
     /** Deletes an archive of any node. */

@@ -164,7 +164,7 @@ final class ArchiveLocation {
             return;
         }
         Retention.Decision decision =
-                retention(plan.options().storage())
+                retention(offSite ? plan.offSiteKeep() : plan.keep(), plan.options().storage())
                         .decide(inventory.index().newest(), inventory.damaged().keySet(), latest);
         delete(inventory, decision.expired());
         repository.delete(
@@ -179,41 +179,41 @@ final class ArchiveLocation {
     }
 
     /**
-     * The directory keeps a daily, weekly or monthly archive only if the target lacks it, as one
-     * from before the target.
+     * Beyond its own number, the directory keeps what the retention wants and the target does not
+     * keep: an archive from before the target, or a monthly one that the site's expiry will delete.
      */
     private List<ArchiveName> expiredBesideTarget(
             Inventory inventory, Optional<ArchiveName> latest) {
+        BackupPlan plan = context.plans().plan();
+        StorageOptions periods = plan.options().storage();
         List<ArchiveName> here = inventory.index().newest();
         List<ArchiveName> there = context.repositories().inventory().restorable().newest();
         Set<ArchiveName> damaged = inventory.damaged().keySet();
         List<ArchiveName> unwanted =
-                retention(context.plans().plan().options().storage())
+                retention(plan.keep() == 0 ? plan.offSiteKeep() : plan.keep(), periods)
                         .decide(
                                 Stream.concat(here.stream(), there.stream()).distinct().toList(),
                                 damaged,
                                 latest)
                         .expired();
-        return retention(StorageOptions.DEFAULT).decide(here, damaged, latest).expired().stream()
-                .filter(one -> there.contains(one) || unwanted.contains(one))
+        List<ArchiveName> surplus =
+                plan.keep() == 0 && latest.filter(there::contains).isPresent()
+                        ? here.stream().filter(ArchiveName::scheduled).toList()
+                        : retention(plan.keep(), StorageOptions.DEFAULT)
+                                .decide(here, damaged, latest)
+                                .expired();
+        boolean targetKeeps = periods.expiry().isEmpty();
+        return surplus.stream()
+                .filter(one -> (targetKeeps && there.contains(one)) || unwanted.contains(one))
                 .toList();
     }
 
-    private Retention retention(StorageOptions periods) {
-        BackupPlan plan = context.plans().plan();
+    private Retention retention(int last, StorageOptions periods) {
         return new Retention(
-                offSite ? plan.offSiteKeep() : Math.max(1, plan.keep()),
+                Math.max(1, last),
                 periods,
-                Schedule.of(plan.schedule()),
+                Schedule.of(context.plans().plan().schedule()),
                 node.wall().getZone());
-    }
-
-    /** Deletes all scheduled archives, for a schedule that keeps none here. */
-    void clear() throws IOException {
-        Inventory inventory = inventory();
-        delete(
-                inventory,
-                inventory.index().newest().stream().filter(ArchiveName::scheduled).toList());
     }
 
     private void delete(Inventory inventory, List<ArchiveName> archives) throws IOException {

@@ -122,10 +122,8 @@ public final class ArchiveTask extends ClusterTask {
 
     /** Deletes what the retention does not keep in the directory. */
     public void prune() throws IOException {
-        if (!direct) {
+        if (!direct || !directory.list().isEmpty()) {
             ArchiveLocation.of(this, directory).prune(name());
-        } else if (!directory.list().isEmpty()) {
-            ArchiveLocation.of(this, directory).clear();
         }
     }
 

@@ -237,6 +237,14 @@ record BackupPlan(
         }
         if (keep == 0 && !isOffSiteIncremental()) {
             problems.add(new Problem("keep", Phrase.of("is", keep), Phrase.of("backup.keep-one")));
+        } else if (keep == 0 && options.storage().outlastsExpiry()) {
+            problems.add(
+                    new Problem(
+                            "keep",
+                            Phrase.of("is", keep),
+                            Phrase.of(
+                                    "backup.keep-for-periods",
+                                    options.storage().offSiteExpiry() / 2)));
         } else if (keep < 0 || keep > MAX_KEEP) {
             problems.add(
                     new Problem(

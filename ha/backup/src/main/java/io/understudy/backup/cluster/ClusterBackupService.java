@@ -36,6 +36,7 @@ import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -428,16 +429,18 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     @Override
     public Download download(String name) throws RefusedException {
         BackupArchive archive = catalog.findAnywhere(name);
-        return new Download(
-                archive,
-                Catalog.attempt(
-                        () ->
-                                archive.addedBytes() == null
-                                        ? catalog.open(archive)
-                                        : selfContained(archive)));
+        return Catalog.attempt(
+                () ->
+                        archive.addedBytes() == null
+                                ? new Download(archive, archive.bytes(), catalog.open(archive))
+                                : selfContained(archive));
     }
 
-    private InputStream selfContained(BackupArchive archive) throws IOException {
+    /**
+     * Converts twice. The first pass finds damage and the length, without which a client cannot
+     * tell a response that breaks off from a complete one.
+     */
+    private Download selfContained(BackupArchive archive) throws IOException {
         if (archive.damagedFile() != null) {
             throw BackupException.packUnusable(archive.damagedFile());
         }
@@ -445,8 +448,11 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                 plans.passphrase()
                         .orElseThrow(() -> new PhrasedIOException("heard.backup-passphrase-lost"));
         try {
-            return new SelfContainedCopy(
-                    catalog.read(archive, passphrase, bytes -> {}), keys.apply(passphrase));
+            long length;
+            try (InputStream trial = convert(archive, passphrase)) {
+                length = trial.transferTo(OutputStream.nullOutputStream());
+            }
+            return new Download(archive, length, convert(archive, passphrase));
         } catch (BackupException e) {
             throw e.isWrongPassphrase()
                     ? new BackupException(
@@ -454,6 +460,11 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                             Phrase.of("backup.copy-with-packs"))
                     : e;
         }
+    }
+
+    private InputStream convert(BackupArchive archive, Passphrase passphrase) throws IOException {
+        return new SelfContainedCopy(
+                catalog.read(archive, passphrase, bytes -> {}), keys.apply(passphrase));
     }
 
     @Override

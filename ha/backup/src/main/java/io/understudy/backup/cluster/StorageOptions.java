@@ -54,6 +54,14 @@ record StorageOptions(
         return offSiteExpiry == 0 ? Optional.empty() : Optional.of(Duration.ofDays(offSiteExpiry));
     }
 
+    /**
+     * Returns whether an archive is to be kept for longer than the site's expiry leaves it whole.
+     */
+    boolean outlastsExpiry() {
+        int days = Math.max(keepDaily, Math.max(7 * keepWeekly, 31 * keepMonthly));
+        return offSiteExpiry > 0 && days > offSiteExpiry / 2;
+    }
+
     List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         if (!List.of(AUTO, ON, BackupOptions.OFF).contains(incremental)) {

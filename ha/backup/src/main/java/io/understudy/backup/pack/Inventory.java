@@ -2,7 +2,6 @@ package io.understudy.backup.pack;
 
 import io.understudy.backup.archive.ArchiveKey;
 import io.understudy.backup.repository.ArchiveName;
-import io.understudy.backup.repository.LogPiece;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
 import java.io.BufferedInputStream;
@@ -191,11 +190,7 @@ public final class Inventory {
 
     private Stream<String> staleMarkers() {
         Set<String> markers =
-                Stream.of(
-                                index.packFiles().keySet().stream(),
-                                index.newest().stream().map(ArchiveName::toString),
-                                index.pieces().stream().map(LogPiece::name))
-                        .flatMap(names -> names)
+                index.names().stream()
                         .map(name -> lastPart(name) + DAMAGED)
                         .collect(Collectors.toSet());
         return index.packFiles().keySet().stream()

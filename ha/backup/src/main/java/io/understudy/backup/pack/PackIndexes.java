@@ -11,8 +11,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +62,7 @@ record PackIndexes(List<Pack> packs, Path root) {
                 if (ArchiveKey.isIncremental(header) && tried.add(ByteBuffer.wrap(header))) {
                     return Optional.of(ArchiveKey.of(header, passphrase));
                 }
-            } catch (BackupException | NoSuchFileException e) {
+            } catch (BackupException | FileSystemException e) {
                 skipped(packs.get(i), e);
             }
         }
@@ -90,7 +90,7 @@ record PackIndexes(List<Pack> packs, Path root) {
                     index.get(hash);
                     table.putIfAbsent(hash, Chunk.decode(index, Chunk.START).inPack(number));
                 }
-            } catch (SetException | EOFException | NoSuchFileException e) {
+            } catch (SetException | EOFException | FileSystemException e) {
                 skipped(pack, e);
             }
             progress.accept(0);

@@ -56,7 +56,7 @@ public record PackStore(
         try (Scratch scratch = scratch(work)) {
             PackIndexes indexes =
                     PackIndexes.fetch(
-                            repository,
+                            new ReadableFiles(repository, name.prefix(), work),
                             ReusePolicy.reusable(inventory, name.created(), expiry),
                             inventory.index().packFiles(),
                             work.resolve("indexes"),

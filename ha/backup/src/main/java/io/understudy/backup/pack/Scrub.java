@@ -13,10 +13,10 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.storage.snapshot.Scratch;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -33,8 +34,8 @@ import java.util.zip.CheckedInputStream;
 
 /**
  * Reads a part of a repository before each backup, so that every file is read once in 30 days. A
- * damaged file gets a marker in the repository, which both nodes see, and no later backup refers to
- * it.
+ * damaged or unreadable file gets a marker in the repository, which both nodes see, and no later
+ * backup refers to it.
  *
  * @param progress is told 0 while the work is alive
  */
@@ -112,43 +113,49 @@ public record Scrub(Repository repository, String prefix, Path work, LongConsume
             throws IOException {
         List<T> files = all.filter(file -> due.test(name.apply(file))).toList();
         List<String> damaged = new ArrayList<>();
+        List<String> unread = new ArrayList<>();
         for (int first = 0; first < files.size(); first += BATCH) {
             List<T> batch = files.subList(first, Math.min(files.size(), first + BATCH));
             try (Scratch scratch = PackStore.scratch(work)) {
                 Path root =
-                        repository.fetch(
-                                batch.stream().map(name).toList(),
-                                scratch.file("download"),
-                                progress);
+                        readable()
+                                .fetch(
+                                        batch.stream().map(name).toList(),
+                                        scratch.file("download"),
+                                        progress);
                 for (T file : batch) {
-                    if (isDamaged(root.resolve(name.apply(file)), file, check)) {
-                        damaged.add(name.apply(file));
+                    try (InputStream in = Files.newInputStream(root.resolve(name.apply(file)))) {
+                        check.run(file, in);
+                    } catch (BackupException e) {
+                        if (e.isDamage()) {
+                            damaged.add(name.apply(file));
+                        }
+                    } catch (InterruptedIOException e) {
+                        throw e;
+                    } catch (IOException e) {
+                        unread.add(name.apply(file));
                     }
                     progress.accept(0);
                 }
             }
         }
+        if (!unread.isEmpty()) {
+            readable().requireWorking(progress);
+            // A file that is gone may have expired meanwhile; if not, the listing shows the loss.
+            Set<String> listed = repository.index().names();
+            unread.stream().filter(listed::contains).forEach(damaged::add);
+        }
         return damaged;
     }
 
-    private static <T> boolean isDamaged(Path path, T file, Check<T> check) throws IOException {
-        try (InputStream in = Files.newInputStream(path)) {
-            check.run(file, in);
-            return false;
-        } catch (NoSuchFileException shownByTheNextListing) {
-            return false;
-        } catch (BackupException e) {
-            return e.isDamage();
-        }
+    private ReadableFiles readable() {
+        return new ReadableFiles(repository, prefix, work);
     }
 
     /** Records that a file is damaged. */
     public void mark(String name) throws IOException {
-        try (Scratch scratch = PackStore.scratch(work)) {
-            repository.put(
-                    Inventory.marker(prefix, name),
-                    Files.writeString(scratch.file("marker"), name + "\n"),
-                    progress);
+        try {
+            readable().putMarker(name, progress);
         } catch (FileAlreadyExistsException marked) {
             // An earlier check has found it too.
         }

@@ -23,8 +23,7 @@ public record Bandwidth(String timetable) {
     /** Parses Mbit/s: {@code 20}, {@code off} or {@code 08:00,5 19:00,off}. Empty if malformed. */
     public static Optional<Bandwidth> parse(String typed) {
         String[] slots =
-                Lookalikes.plain(typed)
-                        .strip()
+                Lookalikes.plain(Lookalikes.bare(typed))
                         .replaceAll("(?i)\\s*mbit(/s)?|\\s*(?-i:[Mm]bps)", "")
                         .toLowerCase(Locale.ROOT)
                         .replaceAll(",\\s+", ",")

@@ -359,7 +359,20 @@ public final class RcloneRepository implements Repository, AutoCloseable {
     /** After an interruption of the line, rclone continues with the files that it lacks. */
     @Override
     public Path fetch(List<String> names, Path into, LongConsumer progress) throws IOException {
-        for (int attempt = 1; !names.isEmpty(); attempt++) {
+        for (int attempt = 1; attempt < DOWNLOAD_ATTEMPTS; attempt++) {
+            try {
+                return fetchOnce(names, into, progress);
+            } catch (BackupException e) {
+                progress.accept(0);
+                pause();
+            }
+        }
+        return fetchOnce(names, into, progress);
+    }
+
+    @Override
+    public Path fetchOnce(List<String> names, Path into, LongConsumer progress) throws IOException {
+        if (!names.isEmpty()) {
             try (Call call = new Call()) {
                 call.start(
                                 "copy",
@@ -370,13 +383,6 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                                 remote,
                                 into.toString())
                         .finish(LONG, progress, 0);
-                break;
-            } catch (BackupException e) {
-                if (attempt == DOWNLOAD_ATTEMPTS) {
-                    throw e;
-                }
-                progress.accept(0);
-                pause();
             }
         }
         return into;

@@ -22,6 +22,12 @@ public interface Repository extends FileSource {
 
     InputStream open(String name) throws IOException;
 
+    /** As {@link #fetch}, without waiting for a lost line. */
+    default Path fetchOnce(List<String> names, Path into, LongConsumer progress)
+            throws IOException {
+        return fetch(names, into, progress);
+    }
+
     /** Reads many small files in the given order. */
     default void read(List<String> names, Reader reader) throws IOException {
         for (String name : names) {

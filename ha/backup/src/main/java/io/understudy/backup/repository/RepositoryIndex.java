@@ -98,6 +98,16 @@ public record RepositoryIndex(
                 kept, pieces.stream().filter(piece).toList(), remains, packFiles);
     }
 
+    /** Returns the names of the complete files. */
+    public Set<String> names() {
+        return Stream.of(
+                        packFiles.keySet().stream(),
+                        archives.keySet().stream().map(ArchiveName::toString),
+                        pieces.stream().map(LogPiece::name))
+                .flatMap(names -> names)
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the archives, newest first. */
     public List<ArchiveName> newest() {
         return archives.keySet().stream()

@@ -74,6 +74,22 @@ public record RestorePoint(
         return point;
     }
 
+    /** Chooses the last archive up to a time, for data that has no log, such as a directory. */
+    public static RestorePoint archivedBy(
+            RepositoryIndex index, Predicate<ArchiveName> archives, Instant time)
+            throws BackupException {
+        return index.newest().stream()
+                .filter(archives)
+                .filter(one -> !one.created().truncatedTo(ChronoUnit.SECONDS).isAfter(time))
+                .findFirst()
+                .map(archive -> new RestorePoint(archive, Optional.of(time), Map.of()))
+                .orElseThrow(
+                        () ->
+                                new BackupException(
+                                        Phrase.of("backup.none-before", time),
+                                        Phrase.of("backup.see-list")));
+    }
+
     private static RestorePoint from(
             ArchiveName archive, Map<Store, List<LogChain>> chains, Optional<Instant> until) {
         Map<Store, List<LogPiece>> logs = new HashMap<>();

@@ -3,11 +3,15 @@ package io.understudy.backup.cluster;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
+import io.understudy.backup.api.ClusterBackups.Download;
 import io.understudy.backup.archive.ArchiveReader;
+import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.pack.PackedArchives;
@@ -29,18 +33,23 @@ import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.core.view.ClusterBackupView.BackupStorage;
+import io.understudy.node.face.InvalidConfigurationException;
+import io.understudy.node.face.RefusedException;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.ProgramSearch;
+import io.understudy.os.threads.Threads;
 import io.understudy.storage.contract.BundledPair;
 import io.understudy.storage.directory.RestoredDirectory;
+import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.Sql;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -58,6 +67,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +98,8 @@ class OffSiteBackupTest {
     @TempDir private Path directory;
     private Path site;
     private Path vault;
+    private String remote;
+    private String rclone = RCLONE;
     private BackupTestNode alpha;
     private BackupTestNode beta;
 
@@ -97,6 +111,7 @@ class OffSiteBackupTest {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         site = Files.createDirectories(directory.resolve("site/.understudy")).getParent();
         vault = Files.createDirectory(directory.resolve("vault"));
+        remote = "vault:" + vault;
         shared.groups =
                 YamlDocument.groups(
                                 "{ group: campus, nodes: [alpha, beta], instances: [{ name: shop, databases: [{ name: app, engine: postgresql }], files: [{ path: %s }] }] }"
@@ -127,8 +142,8 @@ class OffSiteBackupTest {
                                 null,
                                 keep,
                                 PASSPHRASE.reveal(),
-                                "vault:" + vault,
-                                RCLONE,
+                                remote,
+                                rclone,
                                 null,
                                 pointInTime,
                                 null,
@@ -403,12 +418,23 @@ class OffSiteBackupTest {
         ClusterBackupView status = alpha.backups.status(Locale.ROOT);
         assertEquals(BackupState.OK, status.state(), status.message());
         assertTrue(alpha.events.contains("WARNING CLUSTER_BACKUP_DAMAGED"));
-        try (ArchiveReader reader =
-                new ArchiveReader(
-                        beta.backups.download(status.lastSuccess().archive()).content(),
-                        PASSPHRASE)) {
+        Download download = beta.backups.download(status.lastSuccess().archive());
+        Path saved = directory.resolve("saved");
+        try (InputStream content = download.content()) {
+            assertEquals(download.bytes(), Files.copy(content, saved));
+        }
+        try (ArchiveReader reader = new ArchiveReader(Files.newInputStream(saved), PASSPHRASE)) {
             reader.verify();
         }
+
+        for (Path stored : files(alpha.data.resolve("cluster-backups"), ".pack")) {
+            Files.write(stored, new byte[(int) Files.size(stored)]);
+        }
+        RefusedException refused =
+                assertThrows(
+                        RefusedException.class,
+                        () -> beta.backups.download(status.lastSuccess().archive()));
+        assertTrue(refused.getMessage().contains(".pack"), refused::getMessage);
     }
 
     @Test
@@ -424,8 +450,15 @@ class OffSiteBackupTest {
         }
     }
 
-    @Test
-    void addingATargetKeepsTheMonthlyArchivesFromBefore() throws Exception {
+    private List<String> localMonths() {
+        return alpha.backups.archives().archives().stream()
+                .map(one -> one.created().substring(5, 7))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 0})
+    void addingATargetKeepsTheMonthlyArchivesFromBefore(int keep) throws Exception {
         alpha.backups.changeSchedule(
                 new BackupScheduleChange(
                         "02:30",
@@ -443,16 +476,128 @@ class OffSiteBackupTest {
                 "ann");
         shared.now = shared.now.plus(Duration.ofHours(2));
         alpha.tick();
-        schedule(1, false, null);
+        schedule(keep, false, null);
         for (List<String> months :
                 List.of(List.of("04", "03"), List.of("05", "03"), List.of("06"))) {
             shared.now = shared.now.plus(Duration.ofDays(31));
             night(alpha);
-            assertEquals(
-                    months,
-                    alpha.backups.archives().archives().stream()
-                            .map(one -> one.created().substring(5, 7))
-                            .toList());
+            assertEquals(months.subList(1 - keep, months.size()), localMonths());
+        }
+    }
+
+    @Test
+    void theDirectoryKeepsTheMonthlyArchivesThatTheSitesExpiryDeletes() throws Exception {
+        BackupStorage storage = new BackupStorage(null, null, null, null, 3, 40);
+        InvalidConfigurationException refused =
+                assertThrows(
+                        InvalidConfigurationException.class, () -> schedule(0, false, storage));
+        assertTrue(refused.problems().toString().contains("only 20 days"), refused::getMessage);
+        schedule(1, false, storage);
+        write("a", 1000);
+        for (int month = 0; month < 4; month++) {
+            shared.now = shared.now.plus(Duration.ofDays(31));
+            night(alpha);
+        }
+        assertEquals(List.of("07", "06", "05"), localMonths());
+        DurableFile.removeTree(vault);
+        assertNull(
+                alpha.backups
+                        .verify(alpha.backups.archives().archives().get(2).name(), null, "ann")
+                        .error());
+    }
+
+    @Test
+    void withAnS3KeyThatCannotDeleteOnlyThePackThatCannotBeReadIsReplaced() throws Exception {
+        S3Bucket bucket = resources.add(new S3Bucket(directory.resolve("s3")));
+        remote = S3Bucket.REMOTE;
+        rclone = bucket.create();
+        RcloneRepository target =
+                resources.add(new RcloneRepository(remote, rclone, directory.resolve("scratch")));
+        write("a", MIB);
+        schedule(1, false, new BackupStorage(null, null, null, null, null, 400));
+        BackupArchive first = night(alpha);
+        String pack =
+                target.index().packFiles().keySet().stream()
+                        .filter(name -> name.endsWith(".pack"))
+                        .findFirst()
+                        .orElseThrow();
+        assertThrows(BackupException.class, () -> target.delete(List.of(pack)));
+        write("b", 4 * MIB);
+        night(alpha);
+
+        // All files are due for their check. A key that can read nothing is no fault of theirs.
+        bucket.denyReading("*");
+        shared.now = shared.now.plus(Duration.ofDays(31));
+        alpha.tick();
+        assertEquals(BackupState.FAILED, alpha.backups.status(Locale.ROOT).state());
+        assertTrue(
+                target.index().packFiles().keySet().stream()
+                        .noneMatch(name -> name.endsWith(".pack.damaged")));
+
+        bucket.denyReading(pack, pack.replace(".pack", ".index"));
+        shared.now = shared.now.plus(Duration.ofDays(31));
+        shared.peerHeard = false;
+        BackupArchive repaired = night(beta);
+        assertNull(repaired.damagedFile());
+        assertTrue(repaired.addedBytes() < 2 * MIB, repaired::toString);
+        assertTrue(beta.events.contains("WARNING CLUSTER_BACKUP_DAMAGED"));
+        assertEquals(
+                List.of(pack),
+                beta.backups.archives().offSite().stream()
+                        .filter(one -> one.name().equals(first.name()))
+                        .map(BackupArchive::damagedFile)
+                        .toList());
+        try (ArchiveReader reader =
+                new PackedArchives(target, directory.resolve("downloads"))
+                        .open(target.open(repaired.name()), PASSPHRASE)) {
+            reader.verify();
+        }
+    }
+
+    @Test
+    void aBackupThatIsTooSlowForItsLogFails() throws Exception {
+        try (BundledPair pair = new BundledPair(directory.resolve("pair"))) {
+            Files.writeString(
+                    pair.data().resolve("postgresql.auto.conf"),
+                    "max_slot_wal_keep_size = 8MB\nwal_keep_size = 8MB\n");
+            pair.administer("SELECT pg_reload_conf()");
+            pair.sql("CREATE TABLE notes (id int)");
+            CountDownLatch reading = new CountDownLatch(1);
+            CompletableFuture<Void> line = new CompletableFuture<>();
+            OutputStream slow =
+                    new OutputStream() {
+                        private long bytes;
+
+                        @Override
+                        public void write(int next) {
+                            if (++bytes == MIB) {
+                                reading.countDown();
+                                line.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+                            }
+                        }
+                    };
+            FutureTask<Void> backup =
+                    new FutureTask<>(
+                            () -> {
+                                pair.backups(LoopbackNode.ALPHA).copy(slow);
+                                return null;
+                            });
+            Threads.start("backup", backup);
+            assertTrue(reading.await(LIMIT.toSeconds(), TimeUnit.SECONDS));
+            await().atMost(LIMIT)
+                    .until(
+                            () -> {
+                                pair.sql("INSERT INTO notes VALUES (1)");
+                                pair.administer("SELECT pg_switch_wal()");
+                                pair.administer("CHECKPOINT");
+                                return pair.sql(
+                                                "SELECT 1 FROM pg_replication_slots WHERE temporary AND restart_lsn IS NOT NULL")
+                                        .isEmpty();
+                            });
+            line.complete(null);
+            assertInstanceOf(
+                    DatabaseException.class,
+                    assertThrows(ExecutionException.class, backup::get).getCause());
         }
     }
 

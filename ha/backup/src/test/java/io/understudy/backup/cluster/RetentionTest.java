@@ -80,6 +80,7 @@ class RetentionTest {
             value = {
                 "８ Mbit/s|976k",
                 "19:00,OFF 8:00，8|08:00,976k 19:00,off",
+                "“08:00,8 19:00,off”|08:00,976k 19:00,off",
                 "8 MBps|",
                 "8M|",
                 "0|",

@@ -27,8 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,7 +217,6 @@ class RcloneRepositoryTest {
                     .until(() -> !DurableFile.list(into).isEmpty());
             assertFalse(download.isDone(), "the limit applies");
             stop();
-            TimeUnit.SECONDS.sleep(3);
             FutureTask<Path> later =
                     new FutureTask<>(
                             () ->
@@ -225,8 +224,14 @@ class RcloneRepositoryTest {
                                             List.of("source"),
                                             directory.resolve("later"),
                                             bytes -> {}));
-            Threads.start("later", later);
-            TimeUnit.SECONDS.sleep(5);
+            Thread waiting = Threads.start("later", later);
+            Awaitility.await("the pause after a failed attempt")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(
+                            () ->
+                                    Stream.of(waiting.getStackTrace())
+                                            .anyMatch(
+                                                    call -> call.getMethodName().equals("pause")));
             start("cache");
             assertArrayEquals(content, Files.readAllBytes(download.get().resolve("source")));
             assertArrayEquals(content, Files.readAllBytes(later.get().resolve("source")));

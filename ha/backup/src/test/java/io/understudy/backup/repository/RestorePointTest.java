@@ -67,6 +67,21 @@ class RestorePointTest {
                 index(), archive -> true, store -> true, Optional.of(minute(minute)));
     }
 
+    @Test
+    void filesComeFromTheLastArchiveUpToTheTime() throws BackupException {
+        ArchiveName first = archive(10);
+        ArchiveName second = archive(20);
+        assertEquals(first, RestorePoint.archivedBy(index(), any -> true, minute(19)).archive());
+        assertEquals(second, RestorePoint.archivedBy(index(), any -> true, minute(20)).archive());
+        assertEquals(
+                "backup.none-before",
+                assertThrows(
+                                BackupException.class,
+                                () -> RestorePoint.archivedBy(index(), any -> true, minute(9)))
+                        .phrase()
+                        .key());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

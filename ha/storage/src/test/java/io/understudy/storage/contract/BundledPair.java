@@ -3,8 +3,13 @@ package io.understudy.storage.contract;
 import io.understudy.core.node.NodeName;
 import io.understudy.storage.postgresql.SharedBinaries;
 import io.understudy.storage.replica.BaseBackups;
+import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.snapshot.Sql;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,6 +34,23 @@ public final class BundledPair implements AutoCloseable {
 
     public List<String> sql(String statement) throws Exception {
         return primary().sql(statement);
+    }
+
+    /** Runs a statement as the superuser. */
+    public void administer(String statement) throws SQLException {
+        DatabasePlace place = primary().place;
+        try (Connection connection =
+                DriverManager.getConnection(
+                        "jdbc:postgresql://%s:%d/postgres"
+                                .formatted(place.host(), place.database().port()),
+                        place.superuser(),
+                        place.passwordFor().apply("superuser"))) {
+            Sql.execute(connection, statement);
+        }
+    }
+
+    public Path data() {
+        return primary().data();
     }
 
     /** Kills the primary, brings it back as the standby, and returns the new primary. */

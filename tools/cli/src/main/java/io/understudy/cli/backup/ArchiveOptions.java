@@ -87,6 +87,15 @@ final class ArchiveOptions implements AutoCloseable {
      * @param wanted the databases whose log decides which archive suits
      */
     ArchiveReader open(Console console, Predicate<Store> wanted) throws IOException {
+        return open(console, wanted, false);
+    }
+
+    /**
+     * @param onlyFiles whether nothing that is wanted has a log, so that a time only chooses the
+     *     archive
+     */
+    ArchiveReader open(Console console, Predicate<Store> wanted, boolean onlyFiles)
+            throws IOException {
         Passphrase passphrase = ClusterBackupCommands.passphrase(console, passphraseFile);
         boolean single = !isRemote() && !Files.isDirectory(file());
         if (single && time == null) {
@@ -100,15 +109,16 @@ final class ArchiveOptions implements AutoCloseable {
                         : new DirectoryRepository(single ? file().getParent() : file());
         String chosen = single ? file().getFileName().toString() : name;
         RepositoryIndex index = repository.index();
+        RepositoryIndex own = index.only(cluster(console, index, chosen));
+        Predicate<ArchiveName> allowed =
+                archive ->
+                        chosen == null
+                                || chosen.equals(archive.prefix())
+                                || chosen.equals(archive.toString());
         RestorePoint point =
-                RestorePoint.choose(
-                        index.only(cluster(console, index, chosen)),
-                        archive ->
-                                chosen == null
-                                        || chosen.equals(archive.prefix())
-                                        || chosen.equals(archive.toString()),
-                        wanted,
-                        until);
+                onlyFiles && until.isPresent()
+                        ? RestorePoint.archivedBy(own, allowed, until.get())
+                        : RestorePoint.choose(own, allowed, wanted, until);
         // A named archive that no log continues is restored as it is.
         boolean asArchived = point.archive().toString().equals(chosen) && point.logs().isEmpty();
         if (!acceptLoss && !asArchived) {

@@ -72,7 +72,7 @@ abstract class DatabaseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (ArchiveOptions source = archive;
-                ArchiveReader reader = source.open(console, this::isMeant)) {
+                ArchiveReader reader = source.open(console, this::isMeant, namesFiles())) {
             Store store = choose(reader.manifest().databases());
             archive.describe(console, List.of(store));
             use(reader, new RestorePlan(reader.manifest(), List.of(), Map.of()), store);
@@ -80,6 +80,11 @@ abstract class DatabaseCommand implements Callable<Integer> {
             throw archive.failure(console, e);
         }
         return ExitCode.DONE;
+    }
+
+    private boolean namesFiles() {
+        return name != null
+                && (name.startsWith("/") || name.contains(DirectoryConfiguration.STORE_PREFIX));
     }
 
     private boolean isMeant(Store store) {
