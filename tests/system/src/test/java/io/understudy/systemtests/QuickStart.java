@@ -89,10 +89,13 @@ final class QuickStart implements AutoCloseable {
 
     /** Returns how to connect to the RADIUS database at an address. */
     IncreasingWriter.Connector database(String address) {
-        String password =
-                hosts.type(
-                        Layout.ALPHA, "cat /var/lib/understudy/databases/radius/radius/password");
+        String password = password();
         return () -> DriverManager.getConnection(DATABASE.formatted(address), "radius", password);
+    }
+
+    /** Returns the password of the RADIUS database. */
+    String password() {
+        return hosts.type(Layout.ALPHA, "cat /var/lib/understudy/databases/radius/radius/password");
     }
 
     /** Returns the number of a node's process whose command line has these words. */

@@ -36,7 +36,7 @@ public final class ClientLoop implements AutoCloseable {
     }
 
     /** Users that keep their connections. */
-    static ClientLoop sessions(String name, int users, Session session) {
+    public static ClientLoop sessions(String name, int users, Session session) {
         ClientLoop loop = new ClientLoop(name, users);
         IntStream.range(0, users).forEach(user -> loop.repeat(() -> loop.run(user, session)));
         return loop;
