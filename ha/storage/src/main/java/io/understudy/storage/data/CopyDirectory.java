@@ -54,6 +54,11 @@ public record CopyDirectory(Path root, Path data, Optional<Account> account) {
         this(root, root.resolve("data"), account);
     }
 
+    /** Returns the one of a bundled database, with the account that runs its server. */
+    public static CopyDirectory bundled(Path root) throws IOException {
+        return new CopyDirectory(root, Account.unprivileged(root.resolve("data")));
+    }
+
     /** Returns the one in {@code root}, for listing and marking copies. */
     static CopyDirectory in(Path root) throws IOException {
         Path link = root.resolve(LINK);

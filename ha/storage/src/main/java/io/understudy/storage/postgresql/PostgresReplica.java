@@ -10,7 +10,6 @@ import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.host.child.Children;
 import io.understudy.host.load.HostLoad;
 import io.understudy.host.process.StopMode;
-import io.understudy.os.process.Account;
 import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.adoption.RepairTask;
 import io.understudy.storage.data.CopyDirectory;
@@ -135,15 +134,14 @@ public final class PostgresReplica implements Replica {
         this.children = children;
         this.adoption = adoption;
         this.workers = workers;
-        Optional<Account> account;
         try {
-            account = Account.unprivileged();
+            this.directory =
+                    adoption.isPresent()
+                            ? adoption.get().host().directory()
+                            : CopyDirectory.bundled(place.root());
         } catch (IOException e) {
             throw new DatabaseException("storage.failed", place, e);
         }
-        this.directory =
-                adoption.map(one -> one.host().directory())
-                        .orElse(new CopyDirectory(place.root(), account));
         this.settings = new PostgresSettings(place, directory, adoption);
         this.own = Sessions.own(place);
         this.gate =

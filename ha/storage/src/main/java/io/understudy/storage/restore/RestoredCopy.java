@@ -9,7 +9,6 @@ import io.understudy.host.process.Launch;
 import io.understudy.host.process.Spawner;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
-import io.understudy.os.process.Account;
 import io.understudy.os.process.CommandResult;
 import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.adoption.ConfigurationFiles;
@@ -88,10 +87,7 @@ public abstract class RestoredCopy implements AutoCloseable {
                 place.isAdopted()
                         ? Optional.of(new AdoptedServer(place, kind, children))
                         : Optional.empty();
-        live =
-                host.isPresent()
-                        ? host.get().directory()
-                        : new CopyDirectory(place.root(), Account.unprivileged());
+        live = host.isPresent() ? host.get().directory() : CopyDirectory.bundled(place.root());
         work = live.data().resolveSibling(live.data().getFileName() + options.suffix());
         data = work.resolve("data");
     }

@@ -51,6 +51,22 @@ public record Account(String user, String group, boolean allGroups) {
         throw new PhrasedIOException("no-account");
     }
 
+    /**
+     * As {@link #unprivileged()}, but keeps the account that owns {@code data}, if that exists: a
+     * host gets the user {@code postgres} whenever its own PostgreSQL is installed.
+     */
+    public static Optional<Account> unprivileged(Path data) throws IOException {
+        if (isRoot() && Files.exists(data)) {
+            String owner = Files.getOwner(data).getName();
+            for (Account account : UNPRIVILEGED) {
+                if (account.user.equals(owner) && account.exists()) {
+                    return Optional.of(account);
+                }
+            }
+        }
+        return unprivileged();
+    }
+
     /** Returns whether this node runs as root. */
     public static boolean isRoot() {
         try {
