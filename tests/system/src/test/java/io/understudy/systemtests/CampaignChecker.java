@@ -146,14 +146,16 @@ final class CampaignChecker implements AutoCloseable {
                     .forEach(proof -> found.add("two primaries: " + proof));
         }
         greens.stream()
-                .filter(
-                        green ->
-                                !load.wroteBetween(
-                                        green.nanos() - LASTING.toNanos(),
-                                        green.nanos() + TimeUnit.SECONDS.toNanos(2)))
+                .filter(green -> !bothWrote(load, green.nanos()))
                 .limit(1)
                 .forEach(green -> found.add("green during an outage: " + green));
         return found;
+    }
+
+    private boolean bothWrote(WriteLoad load, long nanos) {
+        long from = nanos - LASTING.toNanos();
+        long until = nanos + TimeUnit.SECONDS.toNanos(2);
+        return load.wroteBetween(from, until) && site.notes().wroteBetween(from, until);
     }
 
     @Override

@@ -2,7 +2,11 @@ package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.WITNESS;
 
+import io.understudy.systemtests.CampaignNotes.Unsent;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -81,9 +85,38 @@ enum CampaignFault {
             }),
     SWITCHOVER(
             (site, host, random) -> {
-                site.tryOn(host, "understudy switchover radius --wait 1s");
+                String instance = CampaignSite.INSTANCES.get(random.nextInt(2));
+                site.tryOn(host, "understudy switchover " + instance + " --wait 1s");
                 return () -> {};
+            }),
+    REVERT_SNAPSHOT(CampaignFault::revertSnapshot),
+    RESTART_ON_STANDBY(
+            (site, host, random) -> {
+                site.tryOn(host, "systemctl restart " + CampaignNotes.INSTANCE);
+                Await.pass(Duration.ofSeconds(1));
+                site.notes().assertNotServedBy(host);
+                return () -> {};
+            }),
+    CPU_SATURATION(CampaignFault::saturateCpu),
+    /** The host that it hits boots first. */
+    POWER_LOSS_OF_BOTH(
+            (site, host, random) -> {
+                // At once, or the second host would take over while the first one's disks are cut.
+                Layout.NODES.forEach(site.lab()::unplug);
+                Layout.NODES.forEach(node -> site.server(node).system().kill());
+                for (String node : Layout.NODES) {
+                    site.server(node).losePower();
+                }
+                return () -> {
+                    site.server(host).powerOn();
+                    site.server(Layout.other(host)).powerOn();
+                };
             });
+
+    /** The kernel shares the CPU between sessions. The unit ends by itself. */
+    private static final String BUSY =
+            "systemd-run --collect --unit=busy --property=RuntimeMaxSec=30"
+                    + " sh -c \"seq %1$d | xargs -P %1$d -n 1 setsid -w sh -c 'while :; do :; done'\"";
 
     /** Ends a fault. */
     interface Repair {
@@ -104,8 +137,36 @@ enum CampaignFault {
         return injection.begin(site, host, random);
     }
 
-    /** Returns whether it can hit a witness. */
-    boolean appliesToWitness() {
+    /** Returns whether it can hit that member now. */
+    boolean canHit(CampaignSite site, CampaignSite.Roles roles, String host) {
+        if (host.equals(WITNESS)) {
+            return appliesToWitness();
+        }
+        return switch (this) {
+            case SEPARATE_NODES -> site.members().contains(WITNESS);
+            case RESTART_ON_STANDBY -> !host.equals(roles.notesActive());
+            default -> true;
+        };
+    }
+
+    /**
+     * Returns whether no second fault may overlap it. The manual has the other node running while
+     * one is set back.
+     */
+    boolean comesAlone() {
+        return this == REVERT_SNAPSHOT || this == POWER_LOSS_OF_BOTH;
+    }
+
+    /** Returns what it may do to unsent notes, if no other fault overlaps it. */
+    Unsent unsentNotes() {
+        return switch (this) {
+            case SWITCHOVER, REBOOT, RESTART, RESTART_ON_STANDBY -> Unsent.ARRIVE;
+            case REVERT_SNAPSHOT -> Unsent.ARE_GONE;
+            default -> Unsent.ARE_RECOVERED;
+        };
+    }
+
+    private boolean appliesToWitness() {
         return Set.of(
                         POWER_LOSS,
                         REBOOT,
@@ -120,6 +181,26 @@ enum CampaignFault {
 
     private static String unit(String host) {
         return host.equals(WITNESS) ? "understudy-witness" : "understudy-node";
+    }
+
+    /** Goes back to a snapshot of some seconds ago, or to that of an earlier trial. */
+    private static Repair revertSnapshot(CampaignSite site, String host, Random random)
+            throws IOException {
+        Path snapshot = site.hosts().directory().resolve("snapshot-" + host);
+        if (random.nextBoolean() || !Files.exists(snapshot)) {
+            site.server(host).snapshot(snapshot);
+            // The pause for the copy may have caused a failover.
+            Await.pass(Duration.ofSeconds(6));
+            site.awaitRedundancy();
+        }
+        site.server(host).revert(snapshot);
+        return site.server(host)::powerOn;
+    }
+
+    /** All hosts share the cores, as guests of one hypervisor do. */
+    private static Repair saturateCpu(CampaignSite site, String host, Random random) {
+        site.hosts().type(host, BUSY.formatted(30 * Runtime.getRuntime().availableProcessors()));
+        return () -> site.tryOn(host, "! systemctl is-active busy || systemctl stop busy");
     }
 
     /** The process may be gone because of an overlapping fault. */

@@ -7,12 +7,21 @@ import io.understudy.systemtests.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The quick start's pair on booted hosts, each with a wall clock that can be stepped. */
-record CampaignSite(BareHosts hosts, QuickStart start, List<String> members)
+/**
+ * The quick start's pair and a protected application on booted hosts, each with a wall clock that
+ * can be stepped.
+ */
+record CampaignSite(BareHosts hosts, QuickStart start, CampaignNotes notes, List<String> members)
         implements AutoCloseable {
 
+    static final List<String> INSTANCES = List.of("radius", CampaignNotes.INSTANCE);
+
+    private static final Duration LIMIT = Duration.ofSeconds(150);
     private static final String ARCHITECTURE =
             System.getProperty("os.arch").replace("amd64", "x86_64");
     private static final String OFFSET = "/etc/clock-offset";
@@ -34,8 +43,17 @@ record CampaignSite(BareHosts hosts, QuickStart start, List<String> members)
             """
                     .formatted(OFFSET);
 
-    /** The resource usage of a node's host. */
-    record Usage(long memoryMegabytes, long descriptors, long diskMegabytes) {}
+    private static final String STATE =
+            """
+            timeout 30 understudy status || true
+            timeout 30 understudy events | tail -n 60
+            journalctl --no-pager -n 20 -u notes
+            ss -tn '( sport = 5432 or sport = %d )'
+            """
+                    .formatted(NotesConnection.PORT);
+
+    /** The node that serves the database, and the one that serves the application. */
+    record Roles(String active, String notesActive) {}
 
     static CampaignSite install(boolean witness) throws IOException, InterruptedException {
         BareHosts hosts = BareHosts.bootTwoServers();
@@ -49,7 +67,12 @@ record CampaignSite(BareHosts hosts, QuickStart start, List<String> members)
                 fakeClock(hosts, WITNESS);
                 hosts.type(WITNESS, "systemctl restart understudy-witness");
             }
-            return new CampaignSite(hosts, start, witness ? Layout.MEMBERS : Layout.NODES);
+            start.awaitRedundancy();
+            return new CampaignSite(
+                    hosts,
+                    start,
+                    CampaignNotes.protect(hosts),
+                    witness ? Layout.MEMBERS : Layout.NODES);
         } catch (IOException | RuntimeException | AssertionError e) {
             hosts.close();
             throw e;
@@ -84,19 +107,39 @@ record CampaignSite(BareHosts hosts, QuickStart start, List<String> members)
         DurableFile.publish(file, "%+d\n".formatted(seconds), DurableFile.READABLE);
     }
 
-    Usage usage(String node) {
-        long[] figures =
-                hosts.type(
-                                node,
-                                """
-                        ps -e -o rss= | awk '{ sum += $1 } END { print int(sum / 1024) }'
-                        ls -d /proc/[0-9]*/fd/* 2> /dev/null | wc -l
-                        df -m --output=used /var/lib/understudy | tail -n 1
-                        """)
-                        .lines()
-                        .mapToLong(line -> Long.parseLong(line.strip()))
-                        .toArray();
-        return new Usage(figures[0], figures[1], figures[2]);
+    /** Waits until both instances have a standby that can take over. */
+    Roles awaitRedundancy() {
+        String active = start.awaitRedundancy();
+        String notesActive =
+                Await.value(
+                        "the application's standby can take over",
+                        LIMIT,
+                        () -> {
+                            Optional<String> seen = notesActive(Layout.ALPHA);
+                            return seen.filter(node -> seen.equals(notesActive(Layout.BETA)));
+                        });
+        return new Roles(active, notesActive);
+    }
+
+    /** Returns the application's active node, if {@code asked} sees a ready standby. */
+    private Optional<String> notesActive(String asked) {
+        return start.pair().cluster(asked).findParents("promotable").stream()
+                .filter(one -> one.path("name").asText().equals(CampaignNotes.INSTANCE))
+                .filter(one -> one.path("promotable").asBoolean())
+                .flatMap(one -> Stream.ofNullable(one.path("active").textValue()))
+                .findFirst();
+    }
+
+    /** Prints what explains a failure; the hosts are gone when somebody reads the report. */
+    void printState() {
+        for (String node : Layout.NODES) {
+            try {
+                System.out.println("== " + node + "\n" + hosts.at(node).type(STATE).output());
+            } catch (AssertionError off) {
+                System.out.println(off.getMessage());
+            }
+        }
+        System.out.println("== client\n" + hosts.at(BareHosts.CLIENT).type("ss -tno").output());
     }
 
     @Override

@@ -1,13 +1,14 @@
 package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
-import static io.understudy.systemtests.Layout.BETA;
 import static io.understudy.systemtests.Layout.WITNESS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.systemtests.CampaignSite.Usage;
+import io.understudy.systemtests.CampaignNotes.Unsent;
+import io.understudy.systemtests.CampaignSite.Roles;
+import io.understudy.systemtests.lab.ClientLoop;
 import io.understudy.systemtests.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,13 +17,15 @@ import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
@@ -30,9 +33,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 
 /**
- * Seeded random faults on packaged hosts, under writes and logins; see docs/internals/testing.md. A
+ * Seeded random faults on packaged hosts, judged by their clients; see docs/internals/testing.md. A
  * run continues after the last fault in its journal.
  */
 @Tag("system")
@@ -49,15 +53,12 @@ class FaultCampaignIT {
 
     private static final Duration TIME =
             Duration.ofMinutes(Long.getLong("understudy.minutes", 24 * 60));
-    private static final int WITH_OVERLAP_PERCENT = 30;
-    private static final int FOR_GROWTH = 20;
-    private static final String BACKUP =
-            "echo 'a long passphrase for the backup' > passphrase\n"
-                    + "understudy cluster-backup create /var/lib/site.backup --passphrase-file passphrase";
 
-    /** No address is configured manually, and all members have the same version. */
-    private static final String WRONG_ADVICE =
-            "sed -n '/configured manually/p; /older version/p' /var/lib/understudy/logs/server.*.log";
+    /** Faults that come once each, before the random ones. They are not in the journal. */
+    private static final String NAMED = System.getProperty("understudy.row", "");
+
+    private static final int NAMED_SECONDS = 12;
+    private static final int WITH_OVERLAP_PERCENT = 30;
 
     /** One fault on one host. */
     private record Hit(CampaignFault fault, String host, int seconds) {}
@@ -81,90 +82,99 @@ class FaultCampaignIT {
                                                 "understudy.journal", "target/campaign")))
                         .resolve(name + "-" + SEED + ".tsv");
         int done = Files.exists(journal) ? Files.readAllLines(journal).size() : 0;
+        List<CampaignFault> named =
+                Stream.of(NAMED.toUpperCase(Locale.ROOT).split(",", -1))
+                        .filter(word -> !word.isEmpty())
+                        .map(CampaignFault::valueOf)
+                        .toList();
         assertTrue(
-                done < FAULTS,
+                done < FAULTS || !named.isEmpty(),
                 "all faults are in " + journal + "; delete it, or choose another seed");
         try (CampaignSite site = CampaignSite.install(witness)) {
+            CampaignUsage usage = new CampaignUsage(site.hosts());
             long end = System.nanoTime() + TIME.toNanos();
-            List<Usage> usages = new ArrayList<>();
-            for (int number = done + 1; number <= FAULTS && System.nanoTime() - end < 0; number++) {
-                // Neighbouring seeds give Random nearly the same first values.
-                Random random =
-                        new Random(
-                                new SplittableRandom(
-                                                SEED * 1_000_003 + 2L * number + (witness ? 1 : 0))
-                                        .nextLong());
-                String active = site.start().awaitRedundancy();
-                List<Hit> hits = choose(site, active, random);
-                String what =
-                        number
-                                + "\tactive "
-                                + active
-                                + "\t"
-                                + hits.stream()
-                                        .map(
-                                                hit ->
-                                                        hit.fault()
-                                                                + " "
-                                                                + hit.host()
-                                                                + " "
-                                                                + hit.seconds()
-                                                                + "s")
-                                        .collect(Collectors.joining(", "));
-                System.out.println(what);
-                String outcome = trial(site, hits, random, what);
-                Usage alpha = site.usage(ALPHA);
-                Usage beta = site.usage(BETA);
-                Usage both =
-                        new Usage(
-                                alpha.memoryMegabytes() + beta.memoryMegabytes(),
-                                alpha.descriptors() + beta.descriptors(),
-                                alpha.diskMegabytes() + beta.diskMegabytes());
-                usages.add(both);
-                Files.writeString(
-                        journal,
-                        what + "\t" + outcome + "\t" + both + "\n",
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.APPEND);
+            try {
+                for (CampaignFault fault : named) {
+                    namedTrial(site, fault, usage);
+                }
+                for (int next = done + 1; next <= FAULTS && System.nanoTime() - end < 0; next++) {
+                    Files.writeString(
+                            journal,
+                            randomTrial(site, next, usage) + "\n",
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.APPEND);
+                }
+                new CampaignFinalCheck(site).run();
+            } catch (IOException | RuntimeException | AssertionError e) {
+                site.printState();
+                throw e;
+            } finally {
+                usage.print();
             }
-            for (String node : Layout.NODES) {
-                // The faults must not have broken the batch runtime.
-                site.hosts().type(node, BACKUP);
-                assertEquals("", site.hosts().type(node, WRONG_ADVICE), "in the log of " + node);
-            }
-            assertNoGrowth("memory", usages, Usage::memoryMegabytes);
-            assertNoGrowth("descriptors", usages, Usage::descriptors);
-            assertNoGrowth("disk use", usages, Usage::diskMegabytes);
+            usage.assertNoGrowth();
         }
     }
 
+    /** Hits the active node, or else the standby. */
+    private static void namedTrial(CampaignSite site, CampaignFault fault, CampaignUsage usage)
+            throws IOException {
+        Roles roles = site.awaitRedundancy();
+        String host =
+                Stream.of(roles.active(), Layout.other(roles.active()))
+                        .filter(node -> fault.canHit(site, roles, node))
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError(fault + " needs a witness"));
+        List<Hit> hits = List.of(new Hit(fault, host, NAMED_SECONDS));
+        report(describe("named", roles, hits), trial(site, hits, new Random(SEED)), usage);
+    }
+
+    /** Returns the trial's line for the journal. */
+    private static String randomTrial(CampaignSite site, int number, CampaignUsage usage)
+            throws IOException {
+        long seed = SEED * 1_000_003 + 2L * number + (site.members().contains(WITNESS) ? 1 : 0);
+        // Neighbouring seeds give Random nearly the same first values.
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        Roles roles = site.awaitRedundancy();
+        List<Hit> hits = choose(site, roles, random);
+        String what = describe(Integer.toString(number), roles, hits);
+        return report(what, trial(site, hits, random), usage);
+    }
+
+    /** Prints and returns what a trial is about to do. */
+    private static String describe(String name, Roles roles, List<Hit> hits) {
+        String faults =
+                hits.stream()
+                        .map(hit -> hit.fault() + " " + hit.host() + " " + hit.seconds() + "s")
+                        .collect(Collectors.joining(", "));
+        String what =
+                "%s\tactive %s, notes %s\t%s"
+                        .formatted(name, roles.active(), roles.notesActive(), faults);
+        System.out.printf("%tT %s%n", LocalTime.now(ZoneId.systemDefault()), what);
+        return what;
+    }
+
+    private static String report(String what, String outcome, CampaignUsage usage) {
+        String result = outcome + "\t" + usage.sample();
+        System.out.println("\t" + result);
+        return what + "\t" + result;
+    }
+
     /** Chooses by role, so that a resumed run meets the same faults. Two faults hit two hosts. */
-    private static List<Hit> choose(CampaignSite site, String active, Random random) {
-        List<String> hosts =
-                new ArrayList<>(
-                        List.of(
-                                active,
-                                active,
-                                active,
-                                Layout.other(active),
-                                Layout.other(active)));
-        boolean witness = site.members().contains(WITNESS);
-        if (witness) {
+    private static List<Hit> choose(CampaignSite site, Roles roles, Random random) {
+        List<String> hosts = new ArrayList<>(Collections.nCopies(3, roles.active()));
+        hosts.addAll(Collections.nCopies(2, Layout.other(roles.active())));
+        if (site.members().contains(WITNESS)) {
             hosts.add(WITNESS);
         }
         List<Hit> hits = new ArrayList<>();
-        for (int left = random.nextInt(100) < WITH_OVERLAP_PERCENT ? 2 : 1; left > 0; left--) {
+        int count = random.nextInt(100) < WITH_OVERLAP_PERCENT ? 2 : 1;
+        while (hits.size() < count) {
             String host = hosts.get(random.nextInt(hosts.size()));
             hosts.removeIf(host::equals);
             List<CampaignFault> faults =
                     Stream.of(CampaignFault.values())
-                            .filter(
-                                    fault ->
-                                            host.equals(WITNESS)
-                                                    ? fault.appliesToWitness()
-                                                    : witness
-                                                            || fault
-                                                                    != CampaignFault.SEPARATE_NODES)
+                            .filter(fault -> fault.canHit(site, roles, host))
+                            .filter(fault -> count == 1 || !fault.comesAlone())
                             .toList();
             hits.add(
                     new Hit(
@@ -175,45 +185,77 @@ class FaultCampaignIT {
         return hits;
     }
 
-    private static String trial(CampaignSite site, List<Hit> hits, Random random, String what)
+    /** Returns what the clients saw. */
+    private static String trial(CampaignSite site, List<Hit> hits, Random random)
             throws IOException {
         RadiusLogins logins = RadiusLogins.start(site.start().pair());
-        CampaignChecker checker;
         String outcome;
-        try (WriteLoad load = site.start().startWriting()) {
-            checker = new CampaignChecker(site);
+        try (CampaignSessions sessions = new CampaignSessions(site);
+                ClientLoop notes = site.notes().startWriting();
+                WriteLoad load = site.start().startWriting()) {
+            sessions.awaitServed();
+            CampaignChecker checker = new CampaignChecker(site);
             long began = System.nanoTime();
             try (checker) {
-                List<CampaignFault.Repair> repairs = new ArrayList<>();
-                for (Hit hit : hits) {
-                    repairs.add(hit.fault().begin(site, hit.host(), random));
-                    Await.pass(Duration.ofSeconds(hit.seconds()));
-                }
-                Collections.shuffle(repairs, random);
-                for (CampaignFault.Repair repair : repairs) {
-                    repair.run();
-                }
-                Await.withoutRetry(site.start()::awaitRedundancy);
+                injectAndRepair(site, hits, random);
+                Await.withoutRetry(site::awaitRedundancy);
                 load.assertNothingLost();
+                long repaired = System.nanoTime();
+                Await.withoutRetry(() -> notes.awaitServed(repaired));
             }
-            assertEquals(List.of(), checker.violations(load), what);
-            if (hits.size() == 1
-                    && hits.get(0).fault() == CampaignFault.CLOCK_STEP
-                    && !hits.get(0).host().equals(WITNESS)
-                    && hits.get(0).seconds() > 3) {
+            assertEquals(List.of(), checker.violations(load));
+            Hit first = hits.get(0);
+            boolean alone = hits.size() == 1;
+            if (alone
+                    && first.fault() == CampaignFault.CLOCK_STEP
+                    && !first.host().equals(WITNESS)
+                    && first.seconds() > 3) {
                 assertTrue(checker.clockShift() > 60, "the node has not seen the clock step");
             }
-            outcome = "no write for " + load.outageSince(began).toMillis() + " ms";
+            if (hitsBothNodes(hits)) {
+                // The list of the connections to reset is only in the nodes' memory.
+                sessions.awaitServedWithKeepalive();
+            } else {
+                sessions.awaitServed();
+            }
+            Unsent unsent = alone ? first.fault().unsentNotes() : Unsent.ARE_RECOVERED;
+            outcome =
+                    "no write for %d ms\t%d unsent notes"
+                            .formatted(
+                                    load.outageSince(began).toMillis(),
+                                    site.notes().assertReadBack(unsent));
         }
-        truncate(site);
+        deleteMostRows(site);
+        site.notes().deleteOld();
         return outcome
                 + "\t"
                 + logins.stop().stream().filter(login -> !login.startsWith("accepted ")).count()
                 + " failed logins";
     }
 
-    /** Each trial's writer starts at 1, and the disks must not grow by the test's own rows. */
-    private static void truncate(CampaignSite site) throws IOException {
+    private static void injectAndRepair(CampaignSite site, List<Hit> hits, Random random)
+            throws IOException {
+        List<CampaignFault.Repair> repairs = new ArrayList<>();
+        for (Hit hit : hits) {
+            repairs.add(hit.fault().begin(site, hit.host(), random));
+            Await.pass(Duration.ofSeconds(hit.seconds()));
+        }
+        Collections.shuffle(repairs, random);
+        for (CampaignFault.Repair repair : repairs) {
+            repair.run();
+        }
+    }
+
+    private static boolean hitsBothNodes(List<Hit> hits) {
+        return hits.get(0).fault() == CampaignFault.POWER_LOSS_OF_BOTH
+                || hits.stream().map(Hit::host).toList().containsAll(Layout.NODES);
+    }
+
+    /**
+     * The disks must not grow by the test's own rows. One in a hundred stays, so that the final
+     * check has rows of every trial.
+     */
+    private static void deleteMostRows(CampaignSite site) throws IOException {
         IncreasingWriter.Connector database = site.start().database(Lab.VIRTUAL_4);
         site.lab()
                 .asClient(
@@ -221,41 +263,25 @@ class FaultCampaignIT {
                             try (Connection connection = database.open();
                                     Statement statement = connection.createStatement()) {
                                 connection.setNetworkTimeout(Runnable::run, 30_000);
-                                return statement.execute("TRUNCATE writes");
+                                return statement.execute("DELETE FROM writes WHERE id % 100 <> 0");
                             }
                         });
-    }
-
-    /** Compares the medians of the run's second and last quarter; in the first, caches fill. */
-    private static void assertNoGrowth(
-            String what, List<Usage> usages, ToLongFunction<Usage> figure) {
-        if (usages.size() >= FOR_GROWTH) {
-            int quarter = usages.size() / 4;
-            long early = median(usages.subList(quarter, 2 * quarter), figure);
-            long late = median(usages.subList(usages.size() - quarter, usages.size()), figure);
-            assertTrue(late <= early * 3 / 2, what + " has grown from " + early + " to " + late);
-        }
-    }
-
-    private static long median(List<Usage> usages, ToLongFunction<Usage> figure) {
-        return usages.stream().mapToLong(figure).sorted().toArray()[usages.size() / 2];
     }
 
     @Test
     void theCheckerCatchesPlantedBugs() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         try (CampaignSite site = CampaignSite.install(false)) {
+            plantLostNote(site);
+            plantApplicationOnStandby(site);
+
             // Commits that wait neither for the standby nor for the disk.
             String shell = "understudy db shell radius -c ";
             site.hosts().type(ALPHA, shell + "'ALTER ROLE radius SET synchronous_commit = off'");
             List<Hit> powerLoss =
-                    List.of(new Hit(CampaignFault.POWER_LOSS, site.start().awaitRedundancy(), 3));
-            String lost =
-                    assertThrows(
-                                    AssertionError.class,
-                                    () -> trial(site, powerLoss, new Random(SEED), "planted"))
-                            .getMessage();
-            assertTrue(lost.contains("acknowledged rows are lost"), lost);
+                    List.of(new Hit(CampaignFault.POWER_LOSS, site.awaitRedundancy().active(), 3));
+            assertCaught(
+                    "acknowledged rows are lost", () -> trial(site, powerLoss, new Random(SEED)));
 
             // A standby that is promoted without the lease.
             String standby = Layout.other(site.start().awaitRedundancy());
@@ -277,5 +303,34 @@ class FaultCampaignIT {
                         violations::toString);
             }
         }
+    }
+
+    private static void plantLostNote(CampaignSite site) throws IOException {
+        site.notes().startWriting().close();
+        CampaignNotes.Note note = site.notes().acknowledged().get(0);
+        String file = CampaignNotes.DIRECTORY + "/" + note.number();
+        site.hosts().type(note.host(), "mv " + file + " moved");
+        assertCaught(
+                "acknowledged notes are lost", () -> site.notes().assertReadBack(Unsent.ARE_GONE));
+        site.hosts().type(note.host(), "mv moved " + file);
+    }
+
+    /** Another unit, which has no gate. */
+    private static void plantApplicationOnStandby(CampaignSite site) {
+        String standby = Layout.other(site.awaitRedundancy().notesActive());
+        site.hosts()
+                .type(
+                        standby,
+                        "systemd-run --unit=stray -p StateDirectory=stray "
+                                + CampaignNotes.PROGRAM);
+        assertCaught(
+                "serves on the standby",
+                () -> CampaignFault.RESTART_ON_STANDBY.begin(site, standby, new Random(SEED)));
+        site.hosts().type(standby, "systemctl stop stray");
+    }
+
+    private static void assertCaught(String finding, Executable check) {
+        String message = assertThrows(AssertionError.class, check).getMessage();
+        assertTrue(message.contains(finding), message);
     }
 }
