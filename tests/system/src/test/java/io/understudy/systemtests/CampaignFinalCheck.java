@@ -61,9 +61,9 @@ record CampaignFinalCheck(CampaignSite site) {
     /** The export of a database restores and starts it, and then dumps it. */
     private void restore(Set<Long> rows, List<Note> notes) throws IOException {
         String export = "understudy backup export" + ARCHIVE;
-        site.hosts().type(BETA, export + "radius --output /root/radius.sql");
+        site.hosts().type(BETA, export + "radius --output /srv/restored.sql");
         Set<Long> restored =
-                Files.readAllLines(path(BETA, "/root/radius.sql")).stream()
+                Files.readAllLines(path(BETA, "/srv/restored.sql")).stream()
                         .dropWhile(line -> !line.matches("COPY \\S*\\bwrites\\b.*"))
                         .skip(1)
                         .takeWhile(line -> !line.equals("\\."))
@@ -73,8 +73,8 @@ record CampaignFinalCheck(CampaignSite site) {
                 List.of(),
                 rows.stream().filter(row -> !restored.contains(row)).sorted().toList(),
                 "the restored database lacks rows");
-        site.hosts().type(BETA, export + CampaignNotes.DIRECTORY + " --output /root/notes");
-        CampaignNotes.assertStored(notes, path(BETA, "/root/notes"));
+        site.hosts().type(BETA, export + CampaignNotes.DIRECTORY + " --output /srv/export");
+        CampaignNotes.assertStored(notes, path(BETA, "/srv/export"));
         System.out.printf("the backup has all %d rows and %d notes%n", rows.size(), notes.size());
     }
 

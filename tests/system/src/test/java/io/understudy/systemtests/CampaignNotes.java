@@ -48,7 +48,7 @@ final class CampaignNotes {
     private static final long PAUSE_MILLIS = 200;
     private static final int KEPT = 200;
 
-    /** What a trial may do to the notes that the active node had not sent yet. */
+    /** The loss that a trial permits among notes that were not yet replicated. */
     enum Unsent {
         /** A planned move sends them first. */
         ARRIVE,

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** What both nodes' hosts use together, over one run of the campaign. */
+/** Records the disk, memory and descriptor use of both nodes during a campaign run. */
 final class CampaignUsage {
 
     private static final int FOR_GROWTH = 20;
