@@ -2,6 +2,7 @@ package io.understudy.cluster.witness;
 
 import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.os.process.SessionWeight;
 import io.understudy.os.threads.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,15 @@ public final class WitnessMain {
     }
 
     private static void run(NodeConfiguration node, Witness witness) {
-        Runtime.getRuntime().addShutdownHook(Threads.create("understudy-stop", witness::close));
+        // A witness needs little CPU, but at once, and usually shares its host.
+        SessionWeight weight = new SessionWeight();
+        weight.set(true);
+        Runnable stop =
+                () -> {
+                    witness.close();
+                    weight.set(false);
+                };
+        Runtime.getRuntime().addShutdownHook(Threads.create("understudy-stop", stop));
         System.out.println("READY witness " + node.name());
         try {
             witness.awaitEnd();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,19 @@ class WitnessTest {
     }
 
     @Test
+    @Tag("full")
+    void getsMoreCpuThanOtherSessions() throws Exception {
+        witness = start(nodeFile("witness"));
+        assertEquals("READY witness witness", firstLine(witness));
+
+        String weight = Files.readString(Path.of("/proc/" + witness.pid() + "/autogroup"));
+        witness.destroy();
+
+        assertTrue(weight.strip().endsWith("nice -15"), weight);
+        assertTrue(witness.waitFor(15, TimeUnit.SECONDS), "it did not stop");
+    }
+
+    @Test
     void refusesTheFileOfANode() throws Exception {
         witness = start(nodeFile("primary"));
 
@@ -95,6 +109,7 @@ class WitnessTest {
 
     private static Process start(Path file) throws IOException {
         return new ProcessBuilder(
+                        "setsid",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx64m",
                         "-XX:+UseSerialGC",

@@ -1,5 +1,6 @@
 package io.understudy.host.load;
 
+import io.understudy.os.process.SessionWeight;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.understudy.host.load;
+package io.understudy.os.process;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,16 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives the app server and its guard more CPU while the host lacks it. Without a CPU control group,
- * as outside systemd, the kernel shares the CPU between sessions, and a thread's priority counts
- * only within its own; see "autogroup" in sched(7).
+ * Gives a member and its launcher more CPU than other programs. Without a CPU control group, as
+ * outside systemd, the kernel shares the CPU between sessions, and a thread's priority counts only
+ * within its own; see "autogroup" in sched(7).
  */
-final class SessionWeight {
+public final class SessionWeight {
     private static final int NICE = -15;
     private final List<Path> raised = new ArrayList<>();
     private boolean high;
 
-    void set(boolean wanted) {
+    /** Raises the weight or restores it. Without the privilege, nothing changes. */
+    public void set(boolean wanted) {
         if (wanted == high) {
             return;
         }
