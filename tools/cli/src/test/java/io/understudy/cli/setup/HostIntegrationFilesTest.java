@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cli.Console;
 import io.understudy.cli.text.CommandTexts;
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,8 +22,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files that are shipped for firewalld and SELinux. */
+/** The files that are shipped for firewalld, systemd and SELinux. */
 class HostIntegrationFilesTest {
 
     private static final Path ROOT = Path.of("../..");
@@ -73,6 +78,28 @@ class HostIntegrationFilesTest {
                         protocol + " " + port);
             }
         }
+    }
+
+    /** Or the package would leave the unit of an unpacked archive in place of its own. */
+    @ParameterizedTest
+    @ValueSource(strings = {"understudy-node.service", "understudy-witness.service"})
+    void aReleasedUnitHasNoLocalChanges(String unit) throws IOException {
+        assertEquals(
+                customLines(ROOT.resolve("config/systemd").resolve(unit)),
+                customLines(Path.of("src/test/resources/units-1.0.0", unit)));
+    }
+
+    private static String customLines(Path unit) throws IOException {
+        CommandResult result =
+                Command.of(
+                                "sh",
+                                "-c",
+                                "eval \"$(sed -n '/^custom_lines/,/^}/p' \"$0\")\"; custom_lines \"$1\"",
+                                ROOT.resolve("tools/packages/libexec/after-install").toString(),
+                                unit.toString())
+                        .run(Duration.ofMinutes(1));
+        assertTrue(result.output().contains("WatchdogSec="), result.output());
+        return result.output();
     }
 
     /** SELinux moves a service that starts as a shell into initrc_t. */
