@@ -121,6 +121,19 @@ final class CampaignNotes {
                 .anyMatch(note -> note.nanos() - fromNanos > 0 && note.nanos() - untilNanos < 0);
     }
 
+    /** Returns the longest time without an acknowledged note since {@code nanos}. */
+    Duration outageSince(long nanos) {
+        long longest = 0;
+        long last = nanos;
+        for (Note note : acknowledged) {
+            if (note.nanos() - last > 0) {
+                longest = Math.max(longest, note.nanos() - last);
+                last = note.nanos();
+            }
+        }
+        return Duration.ofNanos(longest);
+    }
+
     private Answer ask(String address, Duration limit, String request) throws IOException {
         return hosts.lab()
                 .asClient(

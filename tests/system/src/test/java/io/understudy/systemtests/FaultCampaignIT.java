@@ -220,9 +220,10 @@ class FaultCampaignIT {
             }
             Unsent unsent = alone ? first.fault().unsentNotes() : Unsent.ARE_RECOVERED;
             outcome =
-                    "no write for %d ms\t%d unsent notes"
+                    "no write for %d ms\tno note for %d ms\t%d unsent notes"
                             .formatted(
                                     load.outageSince(began).toMillis(),
+                                    site.notes().outageSince(began).toMillis(),
                                     site.notes().assertReadBack(unsent));
         }
         deleteMostRows(site);
