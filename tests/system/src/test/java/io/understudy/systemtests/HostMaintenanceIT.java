@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.systemtests.lab.Lab;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Disk faults on the hosts of the quick start, under write load. */
+/** Disk faults and maintenance on the hosts of the quick start, under write load. */
 @Tag("system")
 @Tag("slow")
 @Order(301)
@@ -26,6 +27,25 @@ class HostMaintenanceIT {
 
     private static final String WRITE =
             "dd if=/dev/zero of=/var/lib/understudy/probe bs=1M count=32";
+
+    private static final String CLEAN_AND_FILL_TMP =
+            """
+            mount -t tmpfs empty /var/tmp
+            mount -t tmpfs -o size=1m small /tmp
+            ! cat /dev/zero > /tmp/filler
+            """;
+
+    private static final String BACK_UP_AND_EXPORT =
+            """
+            echo 'a long passphrase for the backup' > passphrase
+            understudy backup create /srv/site.backup --passphrase-file passphrase
+            understudy backup export /srv/site.backup --passphrase-file passphrase radius --output /srv/radius.sql
+            grep -q alice /srv/radius.sql
+            """;
+
+    private static final String REMOVE_ADDRESS =
+            "ip address delete %1$s/24 dev $(ip -o address show to %1$s | awk '{ print $2 }')"
+                    .formatted(Lab.VIRTUAL_4);
 
     private BareHosts hosts;
     private QuickStart site;
@@ -93,6 +113,29 @@ class HostMaintenanceIT {
         } finally {
             disk.thaw();
         }
+    }
+
+    /** Debian 13 keeps /tmp in memory, and deletes old files there and in /var/tmp. */
+    @Test
+    void aCleanedAndFullTmpStopsNothing() {
+        Layout.NODES.forEach(node -> hosts.type(node, CLEAN_AND_FILL_TMP));
+        try {
+            hosts.type(standby, "systemctl restart understudy-node");
+            site.awaitRedundancy();
+            hosts.type(active, "understudy switchover radius --wait 60s");
+            assertEquals(standby, site.awaitRedundancy());
+            hosts.type(standby, BACK_UP_AND_EXPORT);
+        } finally {
+            Layout.NODES.forEach(node -> hosts.type(node, "umount --lazy /tmp /var/tmp"));
+        }
+    }
+
+    @Test
+    void theVirtualAddressReturnsAfterARestartOfTheNetworkHasRemovedIt() throws IOException {
+        hosts.type(active, REMOVE_ADDRESS);
+
+        load.assertNothingLost();
+        RadiusLogins.awaitAccepted(site.pair(), "alice", Lab.VIRTUAL_4);
     }
 
     /** Both nodes must say why, the failed one without its disk. */

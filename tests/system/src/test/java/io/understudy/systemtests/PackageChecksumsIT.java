@@ -24,6 +24,8 @@ class PackageChecksumsIT {
         gpg --batch --passphrase '' --quick-generate-key packager@understudy.example ed25519
         echo original > understudy_1_amd64.deb
         PACKAGE_KEY=packager@understudy.example "$sign" .
+        PACKAGE_KEY=packager@understudy.example "$sign" "$PWD"
+        mkdir download && mv SHA256SUMS* understudy_* download && cd download
         sh -c "$check" && echo "= signed"
         echo changed > understudy_1_amd64.deb
         sh -c "$check" || echo "= changed"
