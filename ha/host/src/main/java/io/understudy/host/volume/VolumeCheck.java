@@ -105,7 +105,7 @@ final class VolumeCheck implements AutoCloseable {
         }
         if (asked && !answered(now)) {
             if (now - begun > HostLoad.THIS_HOST.extend(patience).toNanos()) {
-                bad(Phrase.of("host.write-hangs", directory), state.usedPercent());
+                bad(Phrase.of("host.write-hangs", directory), false, state.usedPercent());
             }
             return;
         }
@@ -146,7 +146,7 @@ final class VolumeCheck implements AutoCloseable {
             } else if (started.isPresent()) {
                 ask();
             }
-            problem.ifPresent(p -> bad(p, OptionalInt.empty()));
+            problem.ifPresent(p -> bad(p, false, OptionalInt.empty()));
         }
     }
 
@@ -194,9 +194,10 @@ final class VolumeCheck implements AutoCloseable {
         Matcher space = SPACE.matcher(output);
         OptionalInt used = space.find() ? used(space) : state.usedPercent();
         if (good) {
-            state = new VolumeState(true, Optional.empty(), 0, used, took(output, now));
+            state = new VolumeState(true, Optional.empty(), false, 0, used, took(output, now));
         } else {
-            bad(Phrase.of("host.not-writable", directory, why(output)), used);
+            boolean refused = WORDS.matcher(output).find();
+            bad(Phrase.of("host.not-writable", directory, why(output)), refused, used);
         }
     }
 
@@ -230,12 +231,13 @@ final class VolumeCheck implements AutoCloseable {
         return colon < 0 ? "the check was ended" : line.substring(colon + 2);
     }
 
-    private void bad(Phrase why, OptionalInt used) {
+    private void bad(Phrase why, boolean refused, OptionalInt used) {
         boolean already = state.problem().isPresent();
         state =
                 new VolumeState(
                         true,
                         Optional.of(why),
+                        refused,
                         already ? state.badSince() : begun,
                         used,
                         nanos.getAsLong() - begun);

@@ -103,7 +103,7 @@ public final class VolumeWatch implements AutoCloseable {
         if (!state.known()) {
             return ServiceCondition.STARTING;
         }
-        return state.failsIn(HostLoad.THIS_HOST.extend(delay), nanos.getAsLong())
+        return state.failsIn(delay, HostLoad.THIS_HOST::extend, nanos.getAsLong())
                 .map(rest -> rest.isZero() ? ServiceCondition.FAILED : ServiceCondition.DOWN)
                 .orElse(ServiceCondition.RUNNING);
     }
@@ -117,7 +117,7 @@ public final class VolumeWatch implements AutoCloseable {
                                 e
                                         .handle()
                                         .state()
-                                        .failsIn(HostLoad.THIS_HOST.extend(e.delay()), now)
+                                        .failsIn(e.delay(), HostLoad.THIS_HOST::extend, now)
                                         .stream())
                 .filter(rest -> !rest.isZero())
                 .min(Comparator.naturalOrder());

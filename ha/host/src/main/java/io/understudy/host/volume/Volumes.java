@@ -208,7 +208,7 @@ public final class Volumes implements AutoCloseable {
         if (one.failure.isNews(state.problem().isPresent(), nanos.getAsLong())) {
             listener.writable(one.check.directory(), state.problem());
         }
-        if (state.failsIn(HostLoad.THIS_HOST.extend(ALARM_AFTER), nanos.getAsLong())
+        if (state.failsIn(ALARM_AFTER, HostLoad.THIS_HOST::extend, nanos.getAsLong())
                 .filter(Duration::isZero)
                 .isPresent()) {
             one.lastingProblem = state.problem();

@@ -6,20 +6,22 @@ import io.understudy.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class VolumeStateTest {
 
     private static final Duration DELAY = Duration.ofSeconds(5);
     private static final long BAD_SINCE = -3;
+    private static final UnaryOperator<Duration> OVERLOAD = delay -> delay.multipliedBy(10);
 
-    private static VolumeState with(Optional<Phrase> problem) {
-        return new VolumeState(true, problem, BAD_SINCE, OptionalInt.empty(), 0);
+    private static VolumeState with(Optional<Phrase> problem, boolean refused) {
+        return new VolumeState(true, problem, refused, BAD_SINCE, OptionalInt.empty(), 0);
     }
 
     private static Optional<Duration> failsIn(Duration after) {
-        return with(Optional.of(Phrase.plain("No space left on device")))
-                .failsIn(DELAY, BAD_SINCE + after.toNanos());
+        return with(Optional.of(Phrase.plain("No space left on device")), true)
+                .failsIn(DELAY, OVERLOAD, BAD_SINCE + after.toNanos());
     }
 
     @Test
@@ -31,7 +33,16 @@ class VolumeStateTest {
     }
 
     @Test
+    void overloadExtendsTheDelayOnlyForASlowWrite() {
+        VolumeState slow = with(Optional.of(Phrase.plain("a write does not end")), false);
+
+        assertEquals(Optional.of(DELAY.multipliedBy(10)), slow.failsIn(DELAY, OVERLOAD, BAD_SINCE));
+    }
+
+    @Test
     void aGoodVolumeNeverFails() {
-        assertEquals(Optional.empty(), with(Optional.empty()).failsIn(DELAY, Long.MAX_VALUE));
+        assertEquals(
+                Optional.empty(),
+                with(Optional.empty(), false).failsIn(DELAY, OVERLOAD, Long.MAX_VALUE));
     }
 }
