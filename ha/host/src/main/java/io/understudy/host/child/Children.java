@@ -175,7 +175,7 @@ public final class Children {
             throws IOException, InterruptedException {
         EnclosureUse use = use(instance, key);
         try {
-            return enclosed(use, key, kind, launch, limit);
+            return spawner.run(launch, enclose(use, key, kind, launch), "", limit);
         } finally {
             synchronized (use) {
                 List<Long> left = use.commandEnds() ? use.enclosure().staying() : List.of();
@@ -202,7 +202,8 @@ public final class Children {
         EnclosureUse use = use(instance, key);
         boolean ended = false;
         try {
-            CommandResult result = enclosed(use, key, ChildKind.LEASED, launch, limit);
+            Enclosure enclosure = enclose(use, key, ChildKind.LEASED, launch);
+            CommandResult result = spawner.runAndKeep(launch, enclosure, limit);
             ended = !result.timedOut();
             return result;
         } finally {
@@ -215,8 +216,7 @@ public final class Children {
         }
     }
 
-    private CommandResult enclosed(
-            EnclosureUse use, String key, ChildKind kind, Launch launch, Duration limit)
+    private Enclosure enclose(EnclosureUse use, String key, ChildKind kind, Launch launch)
             throws IOException, InterruptedException {
         synchronized (use) {
             use.commandBegins();
@@ -225,7 +225,7 @@ public final class Children {
         if (kind == ChildKind.LEASED && guard.guarded()) {
             awaitGuard(use.instance(), Phrase.of("host.not-started", launch.name()));
         }
-        return spawner.run(launch, use.enclosure(), "", limit);
+        return use.enclosure();
     }
 
     /**
@@ -243,7 +243,7 @@ public final class Children {
     /** Runs a short command where what it starts is to live on, which the guard holds already. */
     public CommandResult runIn(Enclosure held, Launch launch, Duration limit)
             throws IOException, InterruptedException {
-        return spawner.run(launch, held, "", limit);
+        return spawner.runAndKeep(launch, held, limit);
     }
 
     /** Ends what commands of one key left in the background; returns at once. */

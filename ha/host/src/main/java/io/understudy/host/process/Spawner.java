@@ -2,6 +2,7 @@ package io.understudy.host.process;
 
 import io.understudy.os.files.PrivateFiles;
 import io.understudy.os.process.ChildPrefix;
+import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.os.process.ProcessId;
 import io.understudy.os.process.ProcessTable;
@@ -9,7 +10,6 @@ import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,35 +104,50 @@ public final class Spawner implements AutoCloseable {
 
     /**
      * Runs a short command to its end; when {@code limit} passes it is killed with all it started.
-     * The launch's log is not used.
+     * Its output needs no disk, so a full or hanging one fails no health check. The launch's log is
+     * not used.
      *
-     * @param enclosure in which it lives; what it leaves there in the background goes on
+     * @param enclosure in which it lives
      * @param input what it reads from its standard input
      * @throws IOException if it cannot be started
      */
     public CommandResult run(Launch launch, Enclosure enclosure, String input, Duration limit)
             throws IOException, InterruptedException {
+        return run(launch.name(), builder(launch), enclosure, input, limit);
+    }
+
+    /**
+     * Runs a short command that may leave processes in the background. Its output goes to a file,
+     * because they would die when they write to a closed pipe.
+     */
+    public CommandResult runAndKeep(Launch launch, Enclosure enclosure, Duration limit)
+            throws IOException, InterruptedException {
         Path output = Files.createTempFile("understudy-", ".out", PrivateFiles.NEW_FILE);
         try {
-            ProcessBuilder builder = builder(launch);
-            builder.redirectOutput(output.toFile());
-            enclosure.around(builder);
-            Process process = fork(launch.name(), builder);
-            Child child = child(launch.name(), process, Enclosure.none());
-            feed(process, input);
-            boolean timedOut = true;
-            try {
-                timedOut = !child.awaitEnd(limit);
-            } finally {
-                // Also where who waits is interrupted: nobody else would end it.
-                if (timedOut) {
-                    child.kill();
-                }
-            }
-            int status = child.isAlive() ? -1 : child.exitStatus();
-            return new CommandResult(status, timedOut, head(output));
+            ProcessBuilder builder = builder(launch).redirectOutput(output.toFile());
+            CommandResult result = run(launch.name(), builder, enclosure, "", limit);
+            return new CommandResult(result.status(), result.timedOut(), head(output));
         } finally {
             Files.deleteIfExists(output);
+        }
+    }
+
+    private CommandResult run(
+            String name, ProcessBuilder builder, Enclosure enclosure, String input, Duration limit)
+            throws IOException, InterruptedException {
+        enclosure.around(builder);
+        Process process = fork(name, builder);
+        Child child = child(name, process, Enclosure.none());
+        boolean ended = false;
+        try {
+            CommandResult result = Command.await(process, input, limit);
+            ended = !result.timedOut();
+            return result;
+        } finally {
+            // Also after an interrupt: nobody else would end it.
+            if (!ended) {
+                child.kill();
+            }
         }
     }
 
@@ -241,17 +256,6 @@ public final class Spawner implements AutoCloseable {
                     log,
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rw-r-----")));
-        }
-    }
-
-    private static void feed(Process process, String input) throws IOException {
-        try (OutputStream stdin = process.getOutputStream()) {
-            stdin.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            // A command that ends without reading its input says by its status whether that is bad.
-            if (process.isAlive()) {
-                throw e;
-            }
         }
     }
 

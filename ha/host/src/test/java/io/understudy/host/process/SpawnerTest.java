@@ -118,6 +118,22 @@ class SpawnerTest {
         assertEquals("world", cat.lastLine());
     }
 
+    /** As on a full disk. */
+    @Test
+    void aCommandAnswersAlthoughNoFileCanGrow() throws Exception {
+        CommandResult result = spawner.run(launch("sh", "-c", "ulimit -f 0; echo up"), "", LIMIT);
+
+        assertEquals(new CommandResult(0, false, "up\n"), result);
+    }
+
+    @Test
+    void aCommandMayReadAndWriteMoreThanAPipeHolds() throws Exception {
+        CommandResult result = spawner.run(launch("cat"), "line\n".repeat(100_000) + "end", LIMIT);
+
+        assertTrue(result.succeeded());
+        assertEquals("end", result.lastLine());
+    }
+
     @Test
     void aMissingProgramIsSaidAtOnce() {
         IOException e =

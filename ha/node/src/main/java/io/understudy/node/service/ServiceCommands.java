@@ -232,14 +232,19 @@ record ServiceCommands(
                         ? children.runIn(daemons.get(), launch, limit)
                         : children.run(instance, key, ChildKind.BOUND, launch, limit);
         if (!result.output().isBlank()) {
-            Files.createDirectories(plain.log().getParent());
-            Files.writeString(
-                    plain.log(),
-                    result.output(),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
+            append(plain.log(), result.output());
         }
         return result;
+    }
+
+    /** A full disk must not turn an action's success into a failure. */
+    private static void append(Path log, String output) {
+        try {
+            Files.createDirectories(log.getParent());
+            Files.writeString(log, output, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "cannot write {0}: {1}", log, e.toString());
+        }
     }
 
     /** Runs the stop command, if there is one, and waits for the process to obey. */

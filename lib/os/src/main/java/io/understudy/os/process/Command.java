@@ -65,7 +65,7 @@ public final class Command {
     }
 
     public Command input(String text) {
-        return input(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+        return input(streamOf(text));
     }
 
     public Command whenStarted(Consumer<ProcessHandle> listener) {
@@ -90,7 +90,7 @@ public final class Command {
         Process process = builder.start();
         try {
             started.accept(process.toHandle());
-            feed(process);
+            feed(process, input);
             return collect(process, limit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -115,8 +115,19 @@ public final class Command {
         }
     }
 
+    /** As {@link #run}, for a process that the caller starts, and kills after the limit. */
+    public static CommandResult await(Process process, String input, Duration limit)
+            throws IOException, InterruptedException {
+        feed(process, input.isEmpty() ? null : streamOf(input));
+        return collect(process, limit);
+    }
+
+    private static InputStream streamOf(String text) {
+        return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Writes on a thread of its own, as the program may not read, or may wait to be read first. */
-    private void feed(Process process) throws IOException {
+    private static void feed(Process process, InputStream input) throws IOException {
         if (input == null) {
             process.getOutputStream().close();
             return;
