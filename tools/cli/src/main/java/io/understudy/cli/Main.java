@@ -31,6 +31,9 @@ public final class Main {
         System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         System.setProperty(
                 "java.util.logging.SimpleFormatter.format", "%1$tF %1$tT %4$s %5$s%6$s%n");
+        // MariaDB's driver is loaded for any URL. It would print warnings about SLF4J, and each
+        // error besides throwing it.
+        System.setProperty("mariadb.logging.disable", "true");
         Preloader.startFor(arguments);
         System.exit(run(arguments, console(arguments)));
     }

@@ -41,9 +41,6 @@ record DatabaseUrl(boolean mariadb, String user, String location) {
         properties.setProperty(
                 "connectTimeout", Integer.toString(CONNECT_SECONDS * unitsPerSecond));
         properties.setProperty("socketTimeout", Integer.toString(READ_SECONDS * unitsPerSecond));
-        // MariaDB's driver is loaded for any URL. It would print warnings about SLF4J, and each
-        // error besides throwing it.
-        System.setProperty("mariadb.logging.disable", "true");
         if (mariadb) {
             properties.setProperty("allowLocalInfile", "false");
             properties.setProperty("tinyInt1isBit", "false");
