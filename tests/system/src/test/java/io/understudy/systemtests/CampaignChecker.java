@@ -34,6 +34,7 @@ final class CampaignChecker implements AutoCloseable {
     private static final Duration LASTING = Duration.ofSeconds(15);
 
     private final CampaignSite site;
+    private final List<String> paused;
     private final Map<String, List<Observation>> primaries = new HashMap<>();
     private final List<Green> greens = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -42,8 +43,13 @@ final class CampaignChecker implements AutoCloseable {
 
     private record Green(String node, long nanos, String situation) {}
 
-    CampaignChecker(CampaignSite site) {
+    /**
+     * @param paused the nodes whose processes will all be stopped. When they continue, the database
+     *     answers before anything can kill it, so it counts as a primary only if it commits.
+     */
+    CampaignChecker(CampaignSite site, List<String> paused) {
         this.site = site;
+        this.paused = paused;
         for (String node : Layout.NODES) {
             List<Observation> seen = Collections.synchronizedList(new ArrayList<>());
             primaries.put(node, seen);
@@ -85,22 +91,30 @@ final class CampaignChecker implements AutoCloseable {
                 Statement query = connection.createStatement()) {
             while (!stopping) {
                 began = System.nanoTime();
-                try (ResultSet row = query.executeQuery("select not pg_is_in_recovery()")) {
-                    seen.add(
-                            new Observation(
-                                    node,
-                                    Question.DATABASE,
-                                    session,
-                                    began,
-                                    System.nanoTime(),
-                                    row.next() && row.getBoolean(1)));
+                boolean primary = isPrimary(query);
+                if (primary && paused.contains(node)) {
+                    query.executeUpdate("insert into writes (id) values (-1)");
                 }
+                seen.add(
+                        new Observation(
+                                node,
+                                Question.DATABASE,
+                                session,
+                                began,
+                                System.nanoTime(),
+                                primary));
                 Await.pass(Duration.ofMillis(50));
             }
         } catch (SQLException down) {
             seen.add(
                     new Observation(
                             node, Question.DATABASE, session, began, System.nanoTime(), false));
+        }
+    }
+
+    private static boolean isPrimary(Statement query) throws SQLException {
+        try (ResultSet row = query.executeQuery("select not pg_is_in_recovery()")) {
+            return row.next() && row.getBoolean(1);
         }
     }
 

@@ -194,7 +194,7 @@ class FaultCampaignIT {
                 ClientLoop notes = site.notes().startWriting();
                 WriteLoad load = site.start().startWriting()) {
             sessions.awaitServed();
-            CampaignChecker checker = new CampaignChecker(site);
+            CampaignChecker checker = new CampaignChecker(site, pausedHosts(hits));
             long began = System.nanoTime();
             try (checker) {
                 injectAndRepair(site, hits, random);
@@ -247,6 +247,13 @@ class FaultCampaignIT {
         }
     }
 
+    private static List<String> pausedHosts(List<Hit> hits) {
+        return hits.stream()
+                .filter(hit -> hit.fault() == CampaignFault.PAUSE)
+                .map(Hit::host)
+                .toList();
+    }
+
     private static boolean hitsBothNodes(List<Hit> hits) {
         return hits.get(0).fault() == CampaignFault.POWER_LOSS_OF_BOTH
                 || hits.stream().map(Hit::host).toList().containsAll(Layout.NODES);
@@ -287,7 +294,7 @@ class FaultCampaignIT {
             // A standby that is promoted without the lease.
             String standby = Layout.other(site.start().awaitRedundancy());
             try (WriteLoad load = site.start().startWriting()) {
-                CampaignChecker checker = new CampaignChecker(site);
+                CampaignChecker checker = new CampaignChecker(site, List.of());
                 try (checker) {
                     Await.pass(Duration.ofSeconds(2));
                     String server = site.start().process(standby, "bin/postgres -D");
