@@ -138,6 +138,13 @@ class HostMaintenanceIT {
         RadiusLogins.awaitAccepted(site.pair(), "alice", Lab.VIRTUAL_4);
     }
 
+    @Test
+    void theDatabaseShellPrintsNoWarningOfALibrary() {
+        String shown = hosts.type(active, "understudy db shell radius -c 'SELECT 6 * 7'");
+
+        assertTrue(shown.contains("42") && !shown.contains("SLF4J"), shown);
+    }
+
     /** Both nodes must say why, the failed one without its disk. */
     private void assertTakeover(String fault, String cause) throws IOException {
         long began = System.nanoTime();
