@@ -44,7 +44,7 @@ class HostMaintenanceIT {
             """;
 
     private static final String REMOVE_ADDRESS =
-            "ip address delete %1$s/24 dev $(ip -o address show to %1$s | awk '{ print $2 }')"
+            "ip address delete %1$s/32 dev $(ip -o address show to %1$s | awk '{ print $2 }')"
                     .formatted(Lab.VIRTUAL_4);
 
     private BareHosts hosts;
