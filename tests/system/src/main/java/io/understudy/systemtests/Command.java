@@ -33,7 +33,9 @@ public record Command(int status, String output) {
                         .start();
         try {
             if (!process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException(arguments + " does not end within " + limit);
+                String printed = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+                throw new IOException(
+                        arguments + " does not end within " + limit + ":\n" + printed);
             }
             return new Command(
                     process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));

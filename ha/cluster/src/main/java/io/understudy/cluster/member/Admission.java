@@ -33,15 +33,19 @@ public final class Admission {
 
     private static final PeerEndpoint<Asked, Answer> INTRODUCE =
             PeerEndpoint.memberCall(PeerServer.ADMISSION_PATH, Asked.class, Answer.class);
-    private static final Duration LIMIT = Duration.ofMillis(700);
+
+    /** Longer than the connect timeout, so that an absent member differs from a slow one. */
+    private static final Duration LIMIT = Duration.ofMillis(1500);
+
+    private static final Duration EARLIER_LIMIT = Duration.ofMillis(700);
 
     /** A predecessor that just ended is still heard for as long as its silence is not noticed. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private static final long AGAIN_MILLIS = 300;
 
-    /** Rounds in which no member answers in time, before that is taken for their absence. */
-    private static final int ROUNDS = 3;
+    /** How long to wait for a first answer while some member accepts connections. */
+    private static final Duration SLOW_MEMBER_LIMIT = Duration.ofSeconds(12);
 
     private Admission() {}
 
@@ -96,14 +100,14 @@ public final class Admission {
     }
 
     /**
-     * Asks all other members; returns within about ten seconds, usually at once.
+     * Asks all other members; usually returns at once.
      *
      * @param node this member, of which nothing runs yet
      * @param version what it will run
      */
     public static Verdict ask(NodeConfiguration node, Secret secret, String version) {
         try (PeerClient client = new PeerClient(node, secret, version)) {
-            Verdict verdict = askUntilHeard(node, client);
+            Verdict verdict = ask(node, client, false);
             long begin = System.nanoTime();
             while (!verdict.takenBy().isEmpty() && System.nanoTime() - begin < PATIENCE.toNanos()) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(AGAIN_MILLIS));
@@ -114,21 +118,9 @@ public final class Admission {
         }
     }
 
-    /** A new process on a busy host may need more than the limit for its first handshakes. */
-    private static Verdict askUntilHeard(NodeConfiguration node, PeerClient client) {
-        for (int round = 1; ; round++) {
-            long begin = System.nanoTime();
-            Verdict verdict = ask(node, client, false);
-            boolean unheard = verdict.equals(new Verdict(List.of(), 0, Map.of(), List.of()));
-            if (!unheard || round == ROUNDS || System.nanoTime() - begin < LIMIT.toNanos()) {
-                return verdict;
-            }
-        }
-    }
-
     /**
      * Tells the others which data directory this member has, and asks whether they know it with
-     * another one; those that do not answer say nothing. Returns within about a second.
+     * another one; those that do not answer say nothing.
      *
      * @param disk of the data directory that it will use
      * @return the members that know it with another one: started with this, it would not vote
@@ -153,14 +145,50 @@ public final class Admission {
         }
     }
 
-    /** Asks all others at once. */
+    /**
+     * Asks all others at once, and again if none answered but one was only slow: on a busy host,
+     * the first TLS handshake of a new process takes seconds.
+     */
     private static <Q, A> Map<NodeName, CompletableFuture<A>> asked(
             PeerClient client, PeerEndpoint<Q, A> endpoint, Q question) {
-        Map<NodeName, CompletableFuture<A>> asked = new LinkedHashMap<>();
-        for (NodeName peer : client.others()) {
-            asked.put(peer, client.call(peer, endpoint, question, LIMIT).toCompletableFuture());
+        long begin = System.nanoTime();
+        while (true) {
+            Map<NodeName, CompletableFuture<A>> asked = new LinkedHashMap<>();
+            for (NodeName peer : client.others()) {
+                asked.put(peer, client.call(peer, endpoint, question, LIMIT).toCompletableFuture());
+            }
+            List<Reply> replies =
+                    asked.values().stream()
+                            .map(call -> call.handle((answer, error) -> Reply.of(error)).join())
+                            .toList();
+            if (replies.contains(Reply.ANSWERED)
+                    || !replies.contains(Reply.SLOW)
+                    || System.nanoTime() - begin > SLOW_MEMBER_LIMIT.toNanos()) {
+                return asked;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(AGAIN_MILLIS));
         }
-        return asked;
+    }
+
+    private enum Reply {
+        ANSWERED,
+        SLOW,
+        NONE;
+
+        static Reply of(Throwable error) {
+            if (error == null) {
+                return ANSWERED;
+            }
+            if (!(PeerException.unwrapped(error) instanceof PeerException failure)) {
+                return NONE;
+            }
+            return switch (failure.kind()) {
+                case REFUSED -> ANSWERED;
+                case UNREACHABLE -> SLOW;
+                case NOT_CONNECTED -> failure.isIncompleteHandshake() ? SLOW : NONE;
+                case NOT_AUTHENTIC, FAILED -> NONE;
+            };
+        }
     }
 
     private static Verdict ask(NodeConfiguration node, PeerClient client, boolean last) {
@@ -197,7 +225,7 @@ public final class Admission {
                         CompletableFuture.supplyAsync(
                                 () ->
                                         EarlierMember.answers(
-                                                member.address(), node.peerPort(), LIMIT),
+                                                member.address(), node.peerPort(), EARLIER_LIMIT),
                                 look -> Threads.start("understudy-admission", look)));
             }
         }

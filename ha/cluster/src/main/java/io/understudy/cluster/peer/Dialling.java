@@ -61,10 +61,7 @@ record Dialling(MemberTls tls, Function<NodeName, String> introduction) {
             return greet(peer, target, plain);
         } catch (IOException e) {
             ResourceStack.closeQuietly(plain);
-            throw new PeerException(
-                    PeerException.Kind.NOT_CONNECTED,
-                    Phrase.of("peer.no-handshake", peer, target, reason(e)),
-                    e);
+            throw PeerException.noHandshake(peer, target, reason(e), e);
         } catch (PeerException e) {
             ResourceStack.closeQuietly(plain);
             throw e;

@@ -11,6 +11,8 @@ public final class PeerException extends RuntimeException implements Failure.Car
 
     private static final long serialVersionUID = 1L;
 
+    private static final String NO_HANDSHAKE = "peer.no-handshake";
+
     private final Kind kind;
     private final transient Phrase message;
 
@@ -32,6 +34,11 @@ public final class PeerException extends RuntimeException implements Failure.Car
     /** Returns what kind of failure this is, for callers that decide by it. */
     public Kind kind() {
         return kind;
+    }
+
+    /** Returns whether the peer's port accepted a connection, but the handshake did not finish. */
+    public boolean isIncompleteHandshake() {
+        return message.key().equals(NO_HANDSHAKE);
     }
 
     /** Returns whether a call failed because the peer has no handler for its path. */
@@ -63,6 +70,11 @@ public final class PeerException extends RuntimeException implements Failure.Car
             cause = cause.getCause();
         }
         return cause;
+    }
+
+    static PeerException noHandshake(NodeName peer, Phrase target, String reason, Throwable cause) {
+        return new PeerException(
+                Kind.NOT_CONNECTED, Phrase.of(NO_HANDSHAKE, peer, target, reason), cause);
     }
 
     /** Of a call that was not answered in time. */

@@ -8,6 +8,7 @@ import static io.understudy.cluster.testing.TestNodes.SECRET;
 import static io.understudy.cluster.testing.TestNodes.WITNESS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.cluster.testing.TestNodes;
@@ -18,6 +19,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +85,25 @@ class AdmissionTest {
         assertTrue(Admission.ask(nodes.wide(ALPHA), SECRET, "0.1.0").isGood());
     }
 
+    @Test
+    void aSlowMemberIsWaitedFor() throws Exception {
+        Peering beta = bind(BETA, "0.1.0");
+        CompletableFuture<Admission.Verdict> verdict =
+                CompletableFuture.supplyAsync(
+                        () -> Admission.ask(nodes.wide(ALPHA), SECRET, "2.0.0"));
+        assertThrows(TimeoutException.class, () -> verdict.get(5, TimeUnit.SECONDS));
+        beta.start();
+        assertEquals(Set.of(BETA), verdict.get(1, TimeUnit.MINUTES).refusals().keySet());
+    }
+
     private Peering start(NodeName name, String version) throws IOException {
+        Peering peering = bind(name, version);
+        peering.start();
+        return peering;
+    }
+
+    /** Returns a member that accepts connections, but answers nothing until it is started. */
+    private Peering bind(NodeName name, String version) throws IOException {
         Peering peering =
                 new Peering(
                         nodes.wide(name),
@@ -90,7 +113,6 @@ class AdmissionTest {
                         Timers.FAST,
                         alarm -> {});
         members.add(peering);
-        peering.start();
         return peering;
     }
 }
