@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +61,14 @@ class FaultCampaignIT {
     private static final int NAMED_SECONDS = 12;
     private static final int WITH_OVERLAP_PERCENT = 30;
 
+    /** By then a standby behind a firewall has seen that the active node goes on alone. */
+    private static final int SECONDS_TO_NOTICE_A_KEEPER = 4;
+
+    /** 144 MB, which PostgreSQL keeps anyway. The trials would take 40 minutes to write as much. */
+    private static final String FILL_RETAINED_WAL =
+            "understudy db shell radius -c \"SELECT count(pg_logical_emit_message(true, 'fill',"
+                    + " repeat('x', 1048576))) FROM generate_series(1, 144)\"";
+
     /** One fault on one host. */
     private record Hit(CampaignFault fault, String host, int seconds) {}
 
@@ -91,9 +100,13 @@ class FaultCampaignIT {
                 done < FAULTS || !named.isEmpty(),
                 "all faults are in " + journal + "; delete it, or choose another seed");
         try (CampaignSite site = CampaignSite.install(witness)) {
+            site.hosts().type(ALPHA, FILL_RETAINED_WAL);
             CampaignUsage usage = new CampaignUsage(site.hosts());
             long end = System.nanoTime() + TIME.toNanos();
             try {
+                if (!witness && named.isEmpty()) {
+                    splitTrial(site, usage);
+                }
                 for (CampaignFault fault : named) {
                     namedTrial(site, fault, usage);
                 }
@@ -113,6 +126,16 @@ class FaultCampaignIT {
             }
             usage.assertNoGrowth();
         }
+    }
+
+    /** Causes a {@link CampaignSplit}, which the random trials seldom do. */
+    private static void splitTrial(CampaignSite site, CampaignUsage usage) throws IOException {
+        Roles roles = site.awaitRedundancy();
+        List<Hit> hits =
+                List.of(
+                        new Hit(CampaignFault.FIREWALL, Layout.other(roles.active()), 3),
+                        new Hit(CampaignFault.POWER_LOSS, roles.active(), NAMED_SECONDS));
+        report(describe("split", roles, hits), trial(site, hits, new Random(SEED)), usage);
     }
 
     /** Hits the active node, or else the standby. */
@@ -190,6 +213,7 @@ class FaultCampaignIT {
             throws IOException {
         RadiusLogins logins = RadiusLogins.start(site.start().pair());
         String outcome;
+        String split;
         try (CampaignSessions sessions = new CampaignSessions(site);
                 ClientLoop notes = site.notes().startWriting();
                 WriteLoad load = site.start().startWriting()) {
@@ -199,7 +223,7 @@ class FaultCampaignIT {
             try (checker) {
                 injectAndRepair(site, hits, random);
                 Await.withoutRetry(site::awaitRedundancy);
-                load.assertNothingLost();
+                split = checkRows(site, hits, load);
                 long repaired = System.nanoTime();
                 Await.withoutRetry(() -> notes.awaitServed(repaired));
             }
@@ -231,7 +255,27 @@ class FaultCampaignIT {
         return outcome
                 + "\t"
                 + logins.stop().stream().filter(login -> !login.startsWith("accepted ")).count()
-                + " failed logins";
+                + " failed logins"
+                + split;
+    }
+
+    /** Returns a remark for the journal if rows were set aside by a split. */
+    private static String checkRows(CampaignSite site, List<Hit> hits, WriteLoad load)
+            throws IOException {
+        boolean maySplit =
+                !site.members().contains(WITNESS)
+                        && hits.size() == 2
+                        && hits.get(0).fault() == CampaignFault.FIREWALL
+                        && hits.get(0).seconds() < SECONDS_TO_NOTICE_A_KEEPER;
+        Optional<CampaignSplit> split = maySplit ? CampaignSplit.find(site) : Optional.empty();
+        if (split.isEmpty()) {
+            load.assertNothingLost();
+            return "";
+        }
+        Await.withoutRetry(load::awaitWrites);
+        List<Long> missing = load.lostBefore(System.nanoTime());
+        split.get().assertKeptAndDrop(missing);
+        return "\ta split kept " + missing.size() + " rows";
     }
 
     private static void injectAndRepair(CampaignSite site, List<Hit> hits, Random random)

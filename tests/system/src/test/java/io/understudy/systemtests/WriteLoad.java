@@ -61,10 +61,14 @@ final class WriteLoad implements AutoCloseable {
 
     /** Fails unless the database has every row that was acknowledged before {@code nanos}. */
     void assertNothingLostBefore(long nanos) throws IOException {
-        assertEquals(
-                List.of(),
-                hosts.lab().asClient(() -> writer.lostBefore(nanos)),
-                "acknowledged rows are lost");
+        assertEquals(List.of(), lostBefore(nanos), "acknowledged rows are lost");
+    }
+
+    /**
+     * Returns the rows that were acknowledged before {@code nanos}, and that the database lacks.
+     */
+    List<Long> lostBefore(long nanos) throws IOException {
+        return hosts.lab().asClient(() -> writer.lostBefore(nanos));
     }
 
     @Override
