@@ -219,7 +219,8 @@ class LeaseVotesTest {
         for (String signal : List.of("KILL", "STOP")) {
             Files.deleteIfExists(notes);
             try (ChildJvm beta = holder(notes)) {
-                eventually("beta holds", () -> Files.exists(notes));
+                // The file exists before its first line does.
+                eventually("beta holds", () -> notes.toFile().length() > 0);
                 eventually(
                         "alpha sees it",
                         () -> alpha.read(WEB).flatMap(Lease::holder).equals(Optional.of(BETA)));
