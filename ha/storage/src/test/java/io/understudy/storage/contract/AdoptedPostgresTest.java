@@ -162,6 +162,9 @@ class AdoptedPostgresTest extends AdoptionContract {
         alpha.site().configure("max_connections = 15\n");
         pair.pair();
         alpha.site().admin("ALTER ROLE app SUPERUSER");
+        // A running node has a connection open by then.
+        pair.skip(Duration.ofMinutes(1));
+        awaitConnections(Level.NORMAL, ".*understudy.*");
         List<Connection> sessions = new ArrayList<>();
         try {
             assertThrows(
@@ -173,7 +176,7 @@ class AdoptedPostgresTest extends AdoptionContract {
                     });
             pair.skip(Duration.ofMinutes(1));
 
-            assertTrue(awaitConnections(Level.EXHAUSTED).largestClients().startsWith("app@"));
+            awaitConnections(Level.EXHAUSTED, "app@.*");
         } finally {
             for (Connection session : sessions) {
                 session.close();

@@ -175,24 +175,25 @@ abstract class AdoptionContract extends EngineContract {
                         }
                     });
             pair.skip(Duration.ofMinutes(1));
-            ConnectionUsage usage = awaitConnections(Level.EXHAUSTED);
+            ConnectionUsage usage =
+                    awaitConnections(Level.EXHAUSTED, "app@[^,]+: " + sessions.size() + ",.*");
             assertEquals(15, usage.maxConnections());
-            assertTrue(
-                    usage.largestClients().matches("app@[^,]+: " + sessions.size() + ",.*"),
-                    usage::toString);
         } finally {
             for (Connection session : sessions) {
                 session.close();
             }
         }
-        awaitConnections(Level.NORMAL);
+        awaitConnections(Level.NORMAL, ".*");
         assertEquals(List.of(), alpha.reported(DatabaseEvent.Code.DATABASE_DEGRADED));
     }
 
-    /** Observes the primary, which must stay one, until its connections are at a level. */
-    ConnectionUsage awaitConnections(Level level) throws Exception {
+    /**
+     * Observes the primary, which must stay one, until its connections are at a level and its
+     * largest clients match. After a query that timed out, the clients are those of the last count.
+     */
+    ConnectionUsage awaitConnections(Level level, String clients) throws Exception {
         Wait.until(
-                level.name(),
+                level + " with the clients " + clients,
                 Duration.ofSeconds(60),
                 () -> {
                     assertEquals(DatabaseRole.PRIMARY, alpha.engine.observe().role());
@@ -200,6 +201,7 @@ abstract class AdoptionContract extends EngineContract {
                         return alpha.engine
                                 .connections()
                                 .filter(usage -> usage.level(Level.NORMAL) == level)
+                                .filter(usage -> usage.largestClients().matches(clients))
                                 .isPresent();
                     } catch (SQLException slow) {
                         return false;
