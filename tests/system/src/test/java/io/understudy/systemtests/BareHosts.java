@@ -371,7 +371,8 @@ final class BareHosts implements AutoCloseable {
     /** Builds and installs as the guide says. */
     void install() throws IOException {
         String guide = guide();
-        follow(guide.substring(0, guide.indexOf("**3. ")), this::typeAtHome);
+        // The unfinished block of the setup command is not typed.
+        follow(guide.substring(0, guide.indexOf("understudy setup ")), this::typeAtHome);
     }
 
     /** Types it; whoever is no member has the checkout. */

@@ -97,9 +97,13 @@ final class Sites implements AutoCloseable {
         for (String host : List.of(ALPHA, BETA, WITNESS)) {
             hosts.download(host, BuiltPackages.debs());
         }
-        String setUp = hosts.guide();
         BareHosts.follow(
-                setUp.substring(setUp.indexOf("**2. "), setUp.indexOf("**3. ")), hosts::type);
+                hosts.guide(),
+                (host, lines) -> {
+                    if (lines.startsWith("apt install ")) {
+                        hosts.type(host, lines);
+                    }
+                });
         hosts.restoreUnit(ALPHA, "bird.service");
         hosts.restoreUnit(BETA, "frr.service");
         hosts.restoreUnit(CLIENT, "named.service");
