@@ -99,7 +99,13 @@ interface ContactScenarios {
         cy.sees("subscription='remove'");
         pair().bench.add("ann", "");
         ChatDevice successor = pair().online("ann", "desk", A);
-        bob.chat("ann", "welcome");
+        PresenceBench.until(
+                "bob's server has dropped the cached block list",
+                () -> {
+                    long refusals = bob.count("<service-unavailable");
+                    bob.chat("ann", "welcome");
+                    return bob.count("<service-unavailable") == refusals;
+                });
         assertEquals(List.of("welcome"), successor.textsUpTo("welcome"));
     }
 

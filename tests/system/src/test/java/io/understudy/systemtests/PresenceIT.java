@@ -575,8 +575,9 @@ class PresenceIT {
         mend();
     }
 
+    /** The first home also runs the ticket desk, and so stays active without its users. */
     @ParameterizedTest(name = "to {0}: {1}")
-    @CsvSource({"beta, TAKE_OVER_USERS_FAILED", "alpha, TAKE_BACK_USERS_FAILED"})
+    @CsvSource({"alpha, TAKE_OVER_USERS_FAILED", "beta, TAKE_BACK_USERS_FAILED"})
     @Order(3)
     @Tag("slow")
     void usersWhomNeitherServerTakesAreNamedAsTheReasonAndServedAfterRecover(
@@ -587,8 +588,8 @@ class PresenceIT {
         command("users", "drain", to);
         cluster.awaitWhole(from);
         breakServers(to);
-        assertEquals(202, cluster.node(from).act(FIRST, "switchover").status());
-        until(to + " tries", () -> to.equals(instance(FIRST).holder()));
+        assertEquals(202, cluster.node(from).act(SECOND, "switchover").status());
+        until(to + " tries", () -> to.equals(instance(SECOND).holder()));
         killServer(from);
         Supplier<List<ClusterView.NodeState>> states =
                 () -> cluster.status(BETA).orElseThrow().groups().get(0).states();
@@ -597,11 +598,11 @@ class PresenceIT {
                 LIMIT,
                 () -> states.get() + " " + cluster.describe(),
                 () ->
-                        states.get().stream()
-                                .allMatch(
-                                        one ->
-                                                one.state().equals("RUNNING_IN_FAILED_MODE")
-                                                        && one.reason().equals(reason)));
+                        reason.equals(instance(SECOND).reason())
+                                && states.get().stream()
+                                        .map(ClusterView.NodeState::state)
+                                        .allMatch("RUNNING_IN_FAILED_MODE"::equals));
+        until("the first home is active", () -> instance(FIRST).active() != null);
         System.out.println(command("users"));
         mend();
         until(
