@@ -230,6 +230,7 @@ class VerifyScriptTest {
         "--area radios, 'aaa, devices'",
         "--all --slow, combined",
         "--jobs 0, number",
+        "--cores many, number",
         "--class, names"
     })
     void wrongOptionsAreRefusedBeforeTheBuild(String arguments, String hint) throws Exception {

@@ -37,8 +37,9 @@ public final class TestRunner {
 
     /**
      * Takes {@code KEY=VALUE} arguments from {@code bin/verify}: {@code logs} and {@code tags}, and
-     * optionally {@code area}, {@code class}, {@code shard}, {@code jobs} and {@code record}. For
-     * CI, {@code changes} names a file of changed paths, with {@code rotation} and {@code seconds}.
+     * optionally {@code area}, {@code class}, {@code shard}, {@code jobs}, {@code cores} and {@code
+     * record}. For CI, {@code changes} names a file of changed paths, with {@code rotation} and
+     * {@code seconds}.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Map<String, String> options = new HashMap<>();
@@ -74,7 +75,7 @@ public final class TestRunner {
                                 Files.readAllLines(Path.of(option("changes"))),
                                 number("rotation", 0));
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop));
-        int cores = Runtime.getRuntime().availableProcessors();
+        int cores = number("cores", Runtime.getRuntime().availableProcessors());
         Scheduler scheduler = new Scheduler(batches, cores, number("jobs", Math.min(8, 2 * cores)));
         Duration limit = Duration.ofSeconds(number("seconds", Integer.MAX_VALUE));
         execute(scheduler, limit, false);
