@@ -47,9 +47,11 @@ record StandbyChanges(DirectoryState state, FileTree tree, long takeoverMillis) 
             if (now.type() != FileEntry.Type.FILE) {
                 return !now.hasContentOf(indexed) && isFromBeforeTakeover(now.path());
             }
+            // The services are starting, and may write to the file while it is read.
             return !now.isUnchangedSince(indexed)
                     && isFromBeforeTakeover(now.path())
-                    && !contents.read(now, (chunk, length) -> {}).equals(indexed.content());
+                    && !contents.read(now, (chunk, length) -> {}).equals(indexed.content())
+                    && isFromBeforeTakeover(now.path());
         } catch (FileSystemException goneOrUnreadable) {
             // A missing directory has its own entry, and the round reports a file that it cannot
             // read.
