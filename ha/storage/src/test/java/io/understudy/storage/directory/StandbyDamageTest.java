@@ -2,8 +2,15 @@ package io.understudy.storage.directory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.understudy.core.lease.Epoch;
 import io.understudy.storage.backlog.StandbyBacklog;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +53,43 @@ class StandbyDamageTest extends FilePair {
 
         Trees.assertEqual(beta.root, alpha.root);
         assertEquals(kept, Trees.kept(alpha.root, "set-aside"));
+    }
+
+    @Test
+    void aWriteWhileTheTakeoverReadsTheFileIsNoDamage() throws Exception {
+        change("head -c 32M /dev/zero > journal");
+        alpha.files.stop();
+        Trees.sh(beta.root, "touch journal; sleep 0.1");
+        Path journal = beta.root.resolve("journal").toRealPath();
+
+        try (RandomAccessFile service = new RandomAccessFile(journal.toFile(), "rw")) {
+            service.seek(service.length() - 1);
+            beta.files.serve(new Epoch(2));
+            // On a busy host, the read may pass unseen.
+            long deadline = System.nanoTime() + Duration.ofSeconds(2).toNanos();
+            while (timesOpen(journal) < 2 && System.nanoTime() < deadline) {
+                Thread.onSpinWait();
+            }
+            service.write(1);
+        }
+        start(beta, alpha, 2);
+
+        Trees.assertEqual(beta.root, alpha.root);
+        assertEquals(List.of(), alpha.setAside);
+    }
+
+    private static long timesOpen(Path file) throws IOException {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            return descriptors.filter(one -> isLinkTo(one, file)).count();
+        }
+    }
+
+    private static boolean isLinkTo(Path link, Path file) {
+        try {
+            return Files.readSymbolicLink(link).equals(file);
+        } catch (IOException closedMeanwhile) {
+            return false;
+        }
     }
 
     @Test
