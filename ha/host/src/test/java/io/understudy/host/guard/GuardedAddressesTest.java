@@ -205,7 +205,12 @@ class GuardedAddressesTest {
         Process guard =
                 java(here, GuardMain.class, arguments).redirectOutput(said.toFile()).start();
         processes.add(guard);
-        await("the guard renews", () -> said.toFile().length() > 60);
+        try {
+            await("the guard renews", () -> said.toFile().length() > 60);
+        } catch (AssertionError late) {
+            assertTrue(guard.isAlive(), "the guard has ended");
+            throw new WaitTimeoutError(late.getMessage());
+        }
         assumeTrue(Files.readAllLines(said).get(0).equals("gate="), "this kernel has no gate");
         for (String address : addresses.subList(0, Math.min(2, addresses.size()))) {
             await(address + " answers", () -> answers(address));
