@@ -188,6 +188,8 @@ class ApplicationProfilesIT {
         assertContains(
                 run(ALPHA, "understudy protect mediawiki --address 10.77.0.100/24 --yes"),
                 "added to the instance web");
+        // As the manual warns, Zabbix exits if it reconnects while MariaDB is still read-only.
+        await(ALPHA, "systemctl start zabbix-server && ss -Hltn sport 10051 | grep -q .");
         assertContains(
                 run(ALPHA, "understudy protect zabbix --yes"),
                 "zabbix-server.service is connected to it");
