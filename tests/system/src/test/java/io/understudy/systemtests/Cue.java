@@ -26,7 +26,19 @@ final class Cue {
         takeServices();
     }
 
-    /** The same with a profile's delay for the service. */
+    /** Makes this the only critical service; otherwise the instance stays up for the others. */
+    void asOnlyCriticalService(String timers) throws IOException {
+        rehearse("automatic", "manual", timers);
+        // The ticket desk comes first.
+        cluster.apply(
+                group("automatic", "manual", timers, "delay: 3s, restarts: 1")
+                        .replaceFirst("critical: true", "critical: false"));
+        cluster.awaitWhole(Layout.ALPHA);
+        cluster.act("switchover");
+        cluster.bringHome();
+    }
+
+    /** As {@link #rehearse}, with a profile's delay for the service. */
     void rehearseClassic() throws IOException {
         cluster.apply(group("automatic", "manual", "classic", "restarts: 1"));
         // Everything has been started under these timers, as in a pair that was made with them.

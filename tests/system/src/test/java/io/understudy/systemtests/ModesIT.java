@@ -163,7 +163,7 @@ class ModesIT {
     void failedOnBothItServesAgainByRecoverWithoutAReboot(Cluster cluster) throws IOException {
         Cue cue = new Cue(cluster);
         // So long that nothing is tried again by itself while this test looks.
-        cue.rehearse("automatic", "manual", "{ failed-retry: 10m }");
+        cue.asOnlyCriticalService("{ failed-retry: 10m }");
         long alpha = cluster.server(Layout.ALPHA);
         long beta = cluster.server(Layout.BETA);
         try (Load load = cluster.load()) {
