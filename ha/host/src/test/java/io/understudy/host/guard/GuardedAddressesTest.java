@@ -153,15 +153,25 @@ class GuardedAddressesTest {
 
     @Test
     void aGateThatWasFlushedIsMadeAgainAndGoesWithAKilledGuard() throws Exception {
-        Process guard = guard(733, List.of(V4));
+        Process guard = guard(2_400, List.of(V4));
         for (String flush : List.of("flush ruleset", "flush table inet understudy_gate")) {
             nft(flush);
             await(
                     "rules and address are there after " + flush,
                     () -> nft("list ruleset").matches("(?s).*" + V4 + ".*ip daddr @kept4.*"));
         }
+        // The sentinel starts after a write to disk, and removes the gate only if it could remove
+        // the address. On a busy host the write can be late, and the address can expire first.
+        await("the sentinel runs", () -> guard.children().anyMatch(this::isShell));
+        stop(guard);
+        here.ip("address replace " + V4 + "/32 dev v0");
         guard.destroyForcibly();
         await("the sentinel has removed it", () -> !nft("list tables").contains("gate"));
+        assertFalse(here.ip("address show dev v0").contains(V4));
+    }
+
+    private boolean isShell(ProcessHandle process) {
+        return process.info().command().filter(path -> path.endsWith("sh")).isPresent();
     }
 
     @Test
