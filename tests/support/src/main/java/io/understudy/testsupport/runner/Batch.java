@@ -62,6 +62,8 @@ record Batch(List<TestClass> classes) {
         return first().tier() == Tier.SAFETY
                 || first().tier() == Tier.CAMPAIGN
                 // It saturates the host.
-                || first().name().endsWith(".OverloadIT");
+                || first().name().endsWith(".OverloadIT")
+                // Its old release has no CPU weights, and loses its lease beside another cluster.
+                || first().name().endsWith(".PackageUpgradeIT");
     }
 }
