@@ -133,6 +133,16 @@ class ChangesIT {
     @Order(4)
     void rollbackKeepsAnEnabledServiceAndEveryStepIsAudited(Cluster cluster) throws IOException {
         cluster.awaitNormal();
+        // Other classes share this database, and the new key cannot decrypt their secrets.
+        PartServices.query(
+                cluster.layout(),
+                """
+                DO $$ BEGIN
+                    IF to_regclass('understudy_device') IS NOT NULL THEN
+                        TRUNCATE understudy_device_group, understudy_device, understudy_device_job
+                            CASCADE;
+                    END IF;
+                END $$""");
         String version =
                 Json.LENIENT
                         .readTree(done(cluster, "config", "show", "--json"))
