@@ -170,8 +170,12 @@ class OsUpgradeGuideIT {
             assertTrue(found.contains(ALL_FOUND), shell + ": " + found);
         }
         hosts.type(active, "runuser -u postgres createdb on_" + active);
-        String status = hosts.type(active, DB_STATUS);
-        assertFalse(status.contains(COLLATION_WARNING), status);
+        // A standby that checked before it had replayed the rebuild checks again in a minute.
+        Await.until(
+                "the collation warning is gone",
+                Duration.ofSeconds(150),
+                () -> hosts.type(active, DB_STATUS),
+                () -> !hosts.type(active, DB_STATUS).contains(COLLATION_WARNING));
     }
 
     private String sql(String host, String shell, String statements) {
