@@ -48,18 +48,22 @@ final class MariaDbChannel extends ReplicationChannel {
     protected void replay(List<Path> logs, Duration limit, MariaDbServer.Cancellation cancellation)
             throws DatabaseException, IOException, SQLException, InterruptedException {
         String mode = own.value("SELECT @@slave_parallel_mode");
-        if (hasDiverged()) {
-            // Its own transactions have taken the sequence numbers of acknowledged ones.
-            own.execute("SET GLOBAL gtid_strict_mode = OFF");
+        RelayLogReplay replay = RelayLogReplay.plan(own, logs);
+        if (replay.hasOwnTransaction()) {
+            files.markDiverged();
         }
-        Optional<GtidPosition> target = RelayLogReplay.begin(own, logs);
-        if (target.isPresent()) {
-            awaitApplied(target.get(), limit, cancellation);
+        if (hasDiverged()) {
+            // Its own transactions have taken the sequence numbers of acknowledged ones. After a
+            // crash, the next replay needs the same relay logs to recognise them.
+            own.execute("SET GLOBAL gtid_strict_mode = OFF, relay_log_purge = OFF");
+        }
+        for (RelayLogReplay.Range range : replay.missing()) {
+            awaitApplied(replay.start(range), limit, cancellation);
         }
         forgetPrimary();
         own.execute(
                 "SET GLOBAL slave_parallel_mode = " + Connections.literal(mode),
-                "SET GLOBAL gtid_strict_mode = ON");
+                "SET GLOBAL gtid_strict_mode = ON, relay_log_purge = ON");
     }
 
     /**
@@ -94,17 +98,24 @@ final class MariaDbChannel extends ReplicationChannel {
                 awaitApplied(received, limit, cancellation);
             } catch (ApplyException e) {
                 // A replay gets past a transaction that the replica has logged itself.
-                if (!hasOwnTransaction(Connections.USUAL_LIMIT)) {
+                if (!hasSequenceConflict() && !hasOwnTransaction(Connections.USUAL_LIMIT)) {
                     throw e;
                 }
             }
             own.execute(STOP_LIMIT, "STOP SLAVE SQL_THREAD");
         }
-        if (!applied().covers(received)) {
+        if (hasSequenceConflict() || !applied().covers(received)) {
             // Starting the applier now would discard the relay log.
             server.shutDown(limit);
             start(kind, false, limit, cancellation);
         }
+    }
+
+    /** The position may then be past a transaction that is missing; see {@link Divergence}. */
+    private boolean hasSequenceConflict() throws SQLException {
+        return ReplicaStatus.of(own, Connections.USUAL_LIMIT)
+                .filter(ReplicaStatus::hasSequenceConflict)
+                .isPresent();
     }
 
     @Override

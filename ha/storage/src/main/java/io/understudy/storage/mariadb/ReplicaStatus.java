@@ -13,6 +13,9 @@ public record ReplicaStatus(Map<String, String> row) {
     /** ER_MASTER_FATAL_ERROR_READING_BINLOG: the primary cannot continue from this position. */
     private static final Set<String> REFUSED = Set.of("1236", "13114");
 
+    /** ER_GTID_STRICT_OUT_OF_ORDER: the binary log already has that number, or a higher one. */
+    private static final String OUT_OF_ORDER = "1950";
+
     /** Returns a server's status; empty if it has no primary. */
     public static Optional<ReplicaStatus> of(Connections server, Duration limit)
             throws SQLException {
@@ -57,6 +60,10 @@ public record ReplicaStatus(Map<String, String> row) {
 
     boolean hasFailedToApply() {
         return !row.get("Last_SQL_Errno").equals("0");
+    }
+
+    boolean hasSequenceConflict() {
+        return row.get("Last_SQL_Errno").equals(OUT_OF_ORDER);
     }
 
     String error() {

@@ -29,16 +29,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the distribution's MariaDB, or the prefix that the property below names. */
 @Tag("full")
 class MariaDbTest extends AdoptionContract {
+
+    private static final String HITS_AND_VISITS =
+            "SELECT concat_ws(' ', hits, (SELECT count(*) FROM visits)) FROM counter";
 
     @Override
     Optional<Installation> installation(Path home, int port) {
@@ -262,6 +267,102 @@ class MariaDbTest extends AdoptionContract {
         }
         String all = "SELECT id FROM items ORDER BY id";
         Wait.until("equal copies", LIMIT, () -> alpha.sql(all).equals(beta.sql(all)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 3", "false, 5", "true, 3", "true, 5"})
+    void aPromotionAppliesTheTransactionThatAStandbyHasSkipped(boolean restarts, int rows)
+            throws Exception {
+        skipAnUpdateOnTheStandby();
+        for (int id = 4; id <= rows; id++) {
+            alpha.sql("INSERT INTO visits VALUES (" + id + ")");
+        }
+        alpha.kill();
+        if (restarts) {
+            beta.kill();
+            beta.restartNode();
+        }
+
+        beta.promote(2);
+
+        assertEquals(List.of("1 " + rows), beta.sql(HITS_AND_VISITS));
+        alpha.restartNode();
+        assertTrue(alpha.follow(2, 0).seeded());
+        beta.makeSynchronous(2);
+        beta.sql("UPDATE counter SET hits = 2");
+        Wait.until(
+                "the update", LIMIT, () -> alpha.sql(HITS_AND_VISITS).equals(List.of("2 " + rows)));
+    }
+
+    @Test
+    void aStandbyThatHasSkippedATransactionIsRebuilt() throws Exception {
+        skipAnUpdateOnTheStandby();
+        alpha.engine.replicate(new Epoch(1), ReplicationMode.ASYNCHRONOUS, LIMIT);
+
+        assertTrue(beta.follow(1, 0).seeded());
+
+        assertEquals(List.of("1 3"), beta.sql(HITS_AND_VISITS));
+    }
+
+    @Test
+    void aPromotionAppliesTheTransactionThatIsSkippedWhileItWaits() throws Exception {
+        pair.pair();
+        Future<?> promotion;
+        try (Connection reader = beta.connect()) {
+            logAStatementDuringAnUpdate(reader);
+            alpha.kill();
+            promotion =
+                    pair.workers.submit(
+                            () -> {
+                                beta.promote(2);
+                                return null;
+                            });
+            awaitOnStandby("information_schema.processlist WHERE command = 'Slave_IO'", 0);
+        }
+        promotion.get();
+
+        assertEquals(List.of("1 3"), beta.sql(HITS_AND_VISITS));
+    }
+
+    private void skipAnUpdateOnTheStandby() throws Exception {
+        pair.pair();
+        try (Connection reader = beta.connect()) {
+            logAStatementDuringAnUpdate(reader);
+        }
+        Wait.until("the applier's error", LIMIT, () -> beta.engine.observe().problem().isPresent());
+        assertEquals(List.of("0 3"), beta.sql(HITS_AND_VISITS));
+    }
+
+    /**
+     * When the reader ends, the update fails in a group commit on the standby, and the three
+     * inserts after it succeed. They have no key, so a repetition would show.
+     */
+    private void logAStatementDuringAnUpdate(Connection reader) throws Exception {
+        alpha.sql("CREATE TABLE visits (id int)");
+        alpha.sql("CREATE TABLE counter (id int PRIMARY KEY, hits int)");
+        alpha.sql("INSERT INTO counter VALUES (1, 0)");
+        awaitOnStandby("information_schema.tables WHERE table_name = 'counter'", 1);
+        awaitOnStandby("counter", 1);
+        reader.setAutoCommit(false);
+        try (Statement statement = reader.createStatement()) {
+            statement.execute("SELECT * FROM counter LOCK IN SHARE MODE");
+        }
+        alpha.sql("UPDATE counter SET hits = 1");
+        awaitOnStandby(
+                "information_schema.global_status WHERE variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS' AND variable_value = 1",
+                1);
+        beta.site().admin("FLUSH PRIVILEGES");
+        for (int id = 1; id <= 3; id++) {
+            alpha.sql("INSERT INTO visits VALUES (" + id + ")");
+        }
+        awaitOnStandby(
+                "information_schema.processlist WHERE state = 'Waiting for prior transaction to commit'",
+                3);
+    }
+
+    private void awaitOnStandby(String rows, int count) throws Exception {
+        String query = "SELECT count(*) FROM " + rows;
+        Wait.until(query, LIMIT, () -> Integer.parseInt(beta.site().admin(query)) == count);
     }
 
     @Test
