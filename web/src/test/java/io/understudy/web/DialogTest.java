@@ -105,6 +105,8 @@ class DialogTest {
         server.node.holds.clear();
         server.copies.requests.clear();
         show("null");
+        // The page may still show the hold of the previous test.
+        browser.until("document.querySelector('[data-do=hold]')");
     }
 
     private static void open(String button) {
