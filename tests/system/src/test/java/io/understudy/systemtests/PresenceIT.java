@@ -42,6 +42,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -205,11 +206,14 @@ class PresenceIT {
     }
 
     private static void until(String what, Callable<Boolean> done) throws Exception {
-        Awaitility.await(what)
+        waitingFor(what).until(done);
+    }
+
+    private static ConditionFactory waitingFor(String what) {
+        return Awaitility.await(what)
                 .atMost(Duration.ofSeconds(90))
                 .pollInSameThread()
-                .dontCatchUncaughtExceptions()
-                .until(done);
+                .dontCatchUncaughtExceptions();
     }
 
     private ClusterView.Instance instance(String name) {
@@ -254,13 +258,19 @@ class PresenceIT {
             awaitPresence();
         }
 
-        private void awaitPresence() throws Exception {
-            until(
-                    "each is shown as there, once",
-                    () ->
-                            smack.sees("watcher") == 1
-                                    && Stream.of("smack", "script", "terminal")
-                                            .allMatch(name -> watcher.sees(name) == 1));
+        private void awaitPresence() {
+            Map<String, Integer> once =
+                    Map.of("watcher", 1, "smack", 1, "script", 1, "terminal", 1);
+            waitingFor("each is shown as there, once")
+                    .untilAsserted(() -> assertEquals(once, sessionsShown()));
+        }
+
+        private Map<String, Integer> sessionsShown() {
+            return Map.of(
+                    "watcher", smack.sees("watcher"),
+                    "smack", watcher.sees("smack"),
+                    "script", watcher.sees("script"),
+                    "terminal", watcher.sees("terminal"));
         }
 
         private void write() {
