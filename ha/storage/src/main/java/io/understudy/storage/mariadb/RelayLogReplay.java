@@ -123,7 +123,7 @@ final class RelayLogReplay {
         return missing.get(missing.size() - 1);
     }
 
-    /** Reads back to the first own transaction; without one, only the new, empty binary log. */
+    /** Reads the binary logs from the newest back to the first local transaction, if any. */
     private Optional<Divergence> findDivergence() throws SQLException {
         List<String> files = new ArrayList<>();
         own.rows(Connections.USUAL_LIMIT, "SHOW BINARY LOGS")
@@ -141,7 +141,7 @@ final class RelayLogReplay {
         return Divergence.find(initialState, logged, this::isOwn);
     }
 
-    /** What this server has logged as a primary comes before everything from the other one. */
+    /** Transactions from its time as the primary have lower numbers than any from the peer. */
     private boolean isOwn(Gtid gtid) {
         return gtid.server() == serverId
                 && gtid.sequence() >= firstReceived.getOrDefault(gtid.domain(), Long.MAX_VALUE);
