@@ -103,16 +103,46 @@ final class OperatorRequests {
             refuse(t, asked, Refusal.HOLDER_LIVES);
         } else if (!t.s.lease.votersAnswer()) {
             refuse(t, asked, Refusal.NO_MAJORITY);
-        } else if (pinned(t) && !asked.acceptLoss()) {
-            refuse(t, asked, Refusal.PINNED);
-        } else if (lacksData(t) && !asked.acceptLoss()) {
-            refuse(t, asked, Refusal.NOT_IN_SYNC);
-        } else if (needsLastCopy(t, asked.action()) && !asked.acceptLoss()) {
-            refuse(t, asked, Refusal.NO_LAST_COPY);
         } else {
+            claim(t, asked);
+        }
+    }
+
+    private static void claim(Turn t, Event.Operator asked) {
+        Optional<Refusal> why = asked.acceptLoss() ? Optional.empty() : loss(t, asked.action());
+        if (why.isEmpty()) {
             t.s.failedHere = Optional.empty();
             accept(t, asked, true);
+        } else if (why.get() == Refusal.NOT_IN_SYNC && t.s.request.isEmpty()) {
+            // The peer may have recorded this node as in sync since the last read.
+            t.s.ledger.invalidate();
+            accept(t, asked, true);
+        } else {
+            refuse(t, asked, why.get());
         }
+    }
+
+    /**
+     * Refuses an open request to take the instance once the ledger shows that data would be lost.
+     */
+    static void checkAgainstLedger(Turn t) {
+        if (t.s.ledger.known()) {
+            t.s.request
+                    .filter(request -> request.claims() && !request.acceptLoss())
+                    .flatMap(request -> loss(t, request.action()))
+                    .ifPresent(why -> t.conclude(Optional.of(why)));
+        }
+    }
+
+    /** Returns why taking the instance needs an accepted loss, by the entry that was read last. */
+    private static Optional<Refusal> loss(Turn t, OperatorAction action) {
+        if (pinned(t)) {
+            return Optional.of(Refusal.PINNED);
+        }
+        if (lacksData(t)) {
+            return Optional.of(Refusal.NOT_IN_SYNC);
+        }
+        return needsLastCopy(t, action) ? Optional.of(Refusal.NO_LAST_COPY) : Optional.empty();
     }
 
     private static void resync(Turn t, Event.Operator asked) {

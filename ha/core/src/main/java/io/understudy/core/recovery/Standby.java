@@ -39,6 +39,7 @@ final class Standby {
         }
         forgiveFailure(t);
         readLedger(t);
+        OperatorRequests.checkAgainstLedger(t);
         Fulfilment.endOutdatedConsent(t);
         Fulfilment.whileStandby(t);
         Claiming.consider(t);

@@ -194,7 +194,26 @@ class RecoveryTest {
         standingBy(entry(Set.of(ALPHA), false));
         unchangedFor(Duration.ofSeconds(4));
         at(new Event.Operator("1", OperatorAction.FAILOVER, false));
+        at(new Event.LedgerRead(Optional.of(entry(Set.of(ALPHA), false))));
         assertTrue(effects.contains(new Effect.Conclude("1", Optional.of(Refusal.NOT_IN_SYNC))));
+        assertEquals(Phase.STANDBY, situation.phase());
+    }
+
+    @Test
+    void an_outdated_ledger_entry_does_not_refuse_the_operator() {
+        recovery = new Recovery(settings(false));
+        standingBy(entry(Set.of(ALPHA), false));
+        unchangedFor(Duration.ofSeconds(4));
+        do {
+            at(new Event.LedgerRead(Optional.of(entry(Set.of(ALPHA), false))));
+        } while (effects.contains(new Effect.ReadLedger()));
+
+        at(new Event.Operator("1", OperatorAction.FAILOVER, false));
+        assertTrue(effects.contains(new Effect.ReadLedger()), effects::toString);
+        assertEquals(Phase.STANDBY, situation.phase());
+
+        at(new Event.LedgerRead(Optional.of(entry(Set.of(ALPHA, BETA), false))));
+        assertEquals(Phase.CLAIMING, situation.phase());
     }
 
     @Test
