@@ -256,14 +256,16 @@ final class Observation {
                 + "pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())) ELSE"
                 + " pg_wal_lsn_diff(pg_current_wal_flush_lsn(), s.flush_lsn) END AS lag,"
                 + " current_setting('synchronous_standby_names') AS names,"
-                + " s.state AS state, s.flush_lsn::text || ' ' || s.reply_time::text AS reply,"
+                + " s.follows, s.flush_lsn::text || ' ' || s.reply_time::text AS reply,"
                 + " w.status = 'streaming' AND"
                 + " pg_last_wal_receive_lsn() >= pg_last_wal_replay_lsn() AS receives"
                 + " FROM (SELECT 1) AS one"
                 + " LEFT JOIN pg_stat_wal_receiver w ON true"
-                + " LEFT JOIN (SELECT * FROM pg_stat_replication WHERE application_name = '"
+                + " LEFT JOIN (SELECT *, "
+                + Queries.FOLLOWS
+                + " IS TRUE AS follows FROM pg_stat_replication WHERE application_name = '"
                 + standby
-                + "' ORDER BY (state = 'streaming') DESC, flush_lsn DESC NULLS LAST LIMIT 1) s"
+                + "' ORDER BY follows DESC, flush_lsn DESC NULLS LAST LIMIT 1) s"
                 + " ON true";
     }
 
@@ -283,8 +285,7 @@ final class Observation {
     private DatabaseFacts primary(ResultSet row) throws SQLException {
         long lag = Math.max(0, row.getLong("lag"));
         OptionalLong behind = row.wasNull() ? OptionalLong.empty() : OptionalLong.of(lag);
-        boolean streams = "streaming".equals(row.getString("state"));
-        boolean attached = streams && answers(row.getString("reply"), lag);
+        boolean attached = row.getBoolean("follows") && answers(row.getString("reply"), lag);
         return new DatabaseFacts(
                 place.name(),
                 DatabaseRole.PRIMARY,

@@ -129,9 +129,11 @@ final class OrderlyStop implements AutoCloseable {
         }
         String attached =
                 "SELECT NOT pg_is_in_recovery() AND EXISTS (SELECT FROM pg_stat_replication WHERE"
-                        + " state = 'streaming' AND application_name = '"
+                        + " application_name = '"
                         + DatabasePlace.standbyName(place.peer().get())
-                        + "')";
+                        + "' AND "
+                        + Queries.FOLLOWS
+                        + ")";
         try {
             return own.run(
                     limit,

@@ -32,7 +32,7 @@ record PostgresHistory(CopyDirectory directory, ConfirmedPosition confirmed)
             SELECT system_identifier || ' '
                 || ('x' || substr(pg_walfile_name(replay_lsn), 1, 8))::bit(32)::int || ' ' || replay_lsn
             FROM pg_stat_replication, pg_control_system()
-            WHERE application_name = '%s' AND state = 'streaming'
+            WHERE application_name = '%s' AND %s
             """;
 
     /** Records how far the standby of this running primary is; does not block. */
@@ -42,7 +42,9 @@ record PostgresHistory(CopyDirectory directory, ConfirmedPosition confirmed)
                         own.run(
                                 Duration.ofSeconds(2),
                                 connection ->
-                                        Queries.text(connection, REPLAYED.formatted(standby))));
+                                        Queries.text(
+                                                connection,
+                                                REPLAYED.formatted(standby, Queries.FOLLOWS))));
     }
 
     @Override

@@ -9,6 +9,13 @@ import java.util.Optional;
 /** Short questions to a server. */
 final class Queries {
 
+    /**
+     * The condition for a row of pg_stat_replication whose standby follows this server. One that
+     * has diverged also streams for a moment at each attempt, up to the fork, and reports the end
+     * of its own WAL as flushed.
+     */
+    static final String FOLLOWS = "(state = 'streaming' AND flush_lsn <= sent_lsn)";
+
     private Queries() {}
 
     /** Returns the first column of the first row, as text; empty if there is none or it is null. */

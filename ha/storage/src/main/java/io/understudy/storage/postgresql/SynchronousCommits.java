@@ -164,7 +164,8 @@ record SynchronousCommits(
         String flushed =
                 "SELECT max(flush_lsn) FROM pg_stat_replication WHERE application_name = '"
                         + name
-                        + "' AND state = 'streaming' AND sync_state IN ('sync', 'quorum')";
+                        + "' AND sync_state IN ('sync', 'quorum') AND "
+                        + Queries.FOLLOWS;
         while (System.nanoTime() - deadline < 0) {
             Optional<LogPosition> there =
                     own.run(ANSWER, connection -> Queries.position(connection, flushed));
@@ -184,10 +185,10 @@ record SynchronousCommits(
         String level =
                 "SELECT pg_wal_lsn_diff(pg_current_wal_flush_lsn(), max(flush_lsn)) <= "
                         + Observation.CAUGHT_UP_BYTES
-                        + " FROM pg_stat_replication WHERE state = 'streaming' AND"
-                        + " application_name = '"
+                        + " FROM pg_stat_replication WHERE application_name = '"
                         + DatabasePlace.standbyName(peer())
-                        + "'";
+                        + "' AND "
+                        + Queries.FOLLOWS;
         while (!own.run(ANSWER, connection -> Queries.truth(connection, level))) {
             if (System.nanoTime() - deadline > 0) {
                 throw new DatabaseException("storage.cannot-be-synchronous", place, peer().name());

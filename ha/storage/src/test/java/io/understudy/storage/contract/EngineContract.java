@@ -354,7 +354,12 @@ abstract class EngineContract {
         assertEquals(List.of("1", "2", "3", "4", "5"), beta.sql(all));
         assertThrows(ChangeLog.GapException.class, () -> log.save(beta));
         beta.sql("INSERT INTO items VALUES (7)");
-        assertFalse(beta.engine.observe().standbyCaughtUp(), "the standby has the replaced data");
+        // The old standby keeps reconnecting, and each attempt lasts only milliseconds.
+        long end = System.nanoTime() + Duration.ofSeconds(3).toNanos();
+        while (System.nanoTime() - end < 0) {
+            assertFalse(
+                    beta.engine.observe().standbyCaughtUp(), "the standby has the replaced data");
+        }
         assertTrue(alpha.follow(3, 0).aside().isPresent());
         beta.makeSynchronous(3);
         Wait.until("equal copies", LIMIT, () -> alpha.sql(all).equals(beta.sql(all)));
