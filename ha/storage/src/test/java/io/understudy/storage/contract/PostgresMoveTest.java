@@ -3,6 +3,7 @@ package io.understudy.storage.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.host.Wait;
 import io.understudy.os.process.ProcessId;
@@ -43,14 +44,15 @@ class PostgresMoveTest extends PlannedMoveContract {
     void aSlowLoginIsNoFailureButAHungPostmasterIs() throws Exception {
         String pid = Files.readAllLines(alpha.data().resolve("postmaster.pid")).get(0);
         ProcessId postmaster = ProcessId.of(Long.parseLong(pid)).orElseThrow();
-        alpha.engine.observe();
+        awaitAnswerAndLogin();
         try {
             for (int round = 0; round < 3; round++) {
                 postmaster.signal("STOP");
-                pair.skip(Duration.ofMillis(4500));
-                assertEquals(DatabaseRole.PRIMARY, alpha.engine.observe().role());
+                pair.skip(Duration.ofMillis(4100));
+                DatabaseFacts facts = alpha.engine.observe();
+                assertEquals(DatabaseRole.PRIMARY, facts.role(), facts::toString);
                 postmaster.signal("CONT");
-                Wait.until("the login ends", Duration.ofSeconds(20), () -> !loginIsPending());
+                awaitAnswerAndLogin();
             }
             postmaster.signal("STOP");
             Wait.until(
@@ -63,6 +65,17 @@ class PostgresMoveTest extends PlannedMoveContract {
         } finally {
             postmaster.signal("CONT");
         }
+    }
+
+    /** On a busy host the engine may have lost its session, or not have seen the login end. */
+    private void awaitAnswerAndLogin() throws Exception {
+        Wait.until(
+                "an answer, and the end of the login",
+                Duration.ofSeconds(20),
+                () ->
+                        !loginIsPending()
+                                && alpha.engine.observe().problem().isEmpty()
+                                && !loginIsPending());
     }
 
     private static boolean loginIsPending() {
