@@ -443,7 +443,7 @@ public final class Cluster implements AutoCloseable {
                                                     + " "
                                                     + (v.casting() == null ? "" : v.casting() + " ")
                                                     + instance(v).map(Object::toString).orElse(""))
-                            .orElse("does not answer"));
+                            .orElseGet(() -> "does not answer: " + nodes.get(node).lastFailure()));
         }
         return text + "\n  files in " + layout.directory();
     }

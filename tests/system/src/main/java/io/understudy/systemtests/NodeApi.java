@@ -42,6 +42,7 @@ public final class NodeApi {
                     .version(HttpClient.Version.HTTP_1_1)
                     .connectTimeout(Duration.ofSeconds(1))
                     .build();
+    private volatile String lastFailure = "";
 
     NodeApi(String url, Path tokenFile) {
         this.url = url;
@@ -68,12 +69,19 @@ public final class NodeApi {
     public Optional<ClusterView> view() {
         try {
             Answer answer = send("GET", "/api/v1/cluster", null, Duration.ofSeconds(3));
-            return answer.status() == 200
-                    ? Optional.of(JSON.readValue(answer.body(), ClusterView.class))
-                    : Optional.empty();
+            if (answer.status() == 200) {
+                return Optional.of(JSON.readValue(answer.body(), ClusterView.class));
+            }
+            lastFailure = answer.toString();
         } catch (IOException down) {
-            return Optional.empty();
+            lastFailure = down.toString();
         }
+        return Optional.empty();
+    }
+
+    /** Returns why {@link #view} was last empty. */
+    String lastFailure() {
+        return lastFailure;
     }
 
     /** Waits until this node reports a Hazelcast state for a member in {@code GET /members}. */
