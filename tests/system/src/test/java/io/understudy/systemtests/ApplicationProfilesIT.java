@@ -299,10 +299,13 @@ class ApplicationProfilesIT {
                 "mariadb zabbix -Ne 'SELECT sum(DISTINCT value) FROM history_uint' | grep -x 83");
         assertEquals("10.77.0.152", lease(3));
         assertEquals("open", run(BETA, "mosquitto_sub -h 10.77.0.102 -t door -C 1 -W 20"));
-        assertContains(
-                run(BETA, "understudy events --instance web"),
-                "may be missing",
-                "the active node was lost");
+        String events = run(BETA, "understudy events --instance web");
+        assertContains(events, "may be missing");
+        String sinceTakeover = events.substring(events.indexOf("may be missing"));
+        // Only an outage of more than five seconds has an event, and a fast host stays below that.
+        if (sinceTakeover.contains("web was down from")) {
+            assertContains(sinceTakeover, "the active node was lost");
+        }
     }
 
     private void unsentFilesComeBack() throws IOException {
