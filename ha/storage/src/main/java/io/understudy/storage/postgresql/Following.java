@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 record Following(
         DatabasePlace place,
+        String applicationName,
         PostgresServer server,
         Sessions own,
         Sessions primary,
@@ -118,7 +119,7 @@ record Following(
         String sent =
                 "SELECT EXISTS (SELECT FROM pg_stat_replication WHERE state IN"
                         + " ('catchup', 'streaming') AND application_name = '"
-                        + DatabasePlace.standbyName(place.self())
+                        + applicationName
                         + "')";
         return primary.run(ASK, connection -> Queries.truth(connection, sent));
     }
@@ -130,14 +131,12 @@ record Following(
         if (end.isEmpty()) {
             return Verdict.diverged(Phrase.of("storage.other-timeline", upstream.timeline()));
         }
+        // Divergence is checked first, because a copy that is only behind is not set aside.
+        if (!(state.streaming && onNewer) && state.replayed.isAfter(end.get())) {
+            return Verdict.pastTheFork(timeline, state.replayed, end.get());
+        }
         if (upstream.oldest().isAfter(state.reached())) {
             return Verdict.behind(state.reached());
-        }
-        if (state.streaming && onNewer) {
-            return Verdict.FOLLOWS;
-        }
-        if (state.replayed.isAfter(end.get())) {
-            return Verdict.pastTheFork(timeline, state.replayed, end.get());
         }
         return Verdict.FOLLOWS;
     }

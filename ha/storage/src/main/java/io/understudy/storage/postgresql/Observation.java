@@ -257,7 +257,10 @@ final class Observation {
                 + " pg_wal_lsn_diff(pg_current_wal_flush_lsn(), s.flush_lsn) END AS lag,"
                 + " current_setting('synchronous_standby_names') AS names,"
                 + " s.follows, s.flush_lsn::text || ' ' || s.reply_time::text AS reply,"
-                + " w.status = 'streaming' AND"
+                // A standby whose verification was interrupted must be made to follow again.
+                + " w.status = 'streaming' AND strpos(w.conninfo, '"
+                + PostgresSettings.UNVERIFIED_NAME
+                + "') = 0 AND"
                 + " pg_last_wal_receive_lsn() >= pg_last_wal_replay_lsn() AS receives"
                 + " FROM (SELECT 1) AS one"
                 + " LEFT JOIN pg_stat_wal_receiver w ON true"

@@ -238,7 +238,11 @@ final class PostgresRestore extends RestoredCopy {
                     "PostgreSQL " + binaries.version().orElse(""),
                     live.data());
         }
-        execute(RolePasswords.statements(place), List.of());
+        List<String> statements = new ArrayList<>(RolePasswords.statements(place));
+        // The old standby may report any position in the fork's segment as flushed, which would
+        // acknowledge the commits before that position.
+        statements.add("SELECT pg_catalog.pg_switch_wal()");
+        execute(statements, List.of());
     }
 
     @Override

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  */
 final class PostgresSettings {
 
+    /** The application name of a standby that may have diverged. */
+    static final String UNVERIFIED_NAME = "understudy-unverified";
+
     private static final int WAL_SENDERS = 10;
 
     /** PostgreSQL's own values where nothing is set. */
@@ -63,6 +66,7 @@ final class PostgresSettings {
     private volatile Map<String, Integer> started = Map.of();
     private boolean starting;
     private volatile boolean ownTimeline;
+    private volatile boolean unverified;
     private volatile Optional<Upstream> follows = Optional.empty();
 
     /** The settings that were written last. */
@@ -153,6 +157,24 @@ final class PostgresSettings {
         ownTimeline = true;
     }
 
+    /**
+     * Sets whether this copy may have diverged. It then streams under a name that commits do not
+     * wait for: a diverged standby reports the end of its own WAL as flushed, and the primary would
+     * acknowledge commits up to that position. Applies from the next {@link #writeStandby}.
+     */
+    void setUnverified(boolean value) {
+        unverified = value;
+    }
+
+    boolean isUnverified() {
+        return unverified;
+    }
+
+    /** Returns this standby's name in the primary's pg_stat_replication. */
+    String applicationName() {
+        return unverified ? UNVERIFIED_NAME : DatabasePlace.standbyName(place.self());
+    }
+
     String connection(Upstream upstream) throws IOException {
         return String.join(
                 " ",
@@ -160,7 +182,7 @@ final class PostgresSettings {
                 "port=" + upstream.port(),
                 "user=" + place.replicator(),
                 "passfile=" + quotedForConnection(passFile()),
-                "application_name=" + DatabasePlace.standbyName(place.self()),
+                "application_name=" + applicationName(),
                 ENCRYPTED + (major() >= 16 ? " sslcertmode=disable" : ""),
                 // For this stream only: an adopted server may have senders of the site's.
                 "options='-c wal_sender_timeout=" + timeoutSeconds(place) + "s'",

@@ -121,8 +121,9 @@ final class StandbyCommand {
             progress.at(0, Optional.empty());
             stopServer();
             Optional<String> aside = copy(epoch, upstream, retention, first, progress);
+            settings.setUnverified(false);
             start(upstream, limit);
-            Verdict after = new Following(place, server, own, primary, gate).watch(limit);
+            Verdict after = watch(primary, limit);
             if (after.kind() != Verdict.Kind.FOLLOWS) {
                 throw new DatabaseException(
                         "storage.not-following-after-rebuild", place, after.reason());
@@ -152,9 +153,9 @@ final class StandbyCommand {
             return false;
         }
         try {
+            settings.setUnverified(false);
             start(upstream, limit);
-            return new Following(place, server, own, primary, gate).watch(limit).kind()
-                    == Verdict.Kind.FOLLOWS;
+            return watch(primary, limit).kind() == Verdict.Kind.FOLLOWS;
         } catch (ServerEndedException e) {
             gate.checkNotCut();
             LOG.log(
@@ -276,6 +277,8 @@ final class StandbyCommand {
                 if (verdict.kind() != Verdict.Kind.FOLLOWS) {
                     return verdict;
                 }
+                // Only a primary that was shut down has the end of its WAL in its control file.
+                settings.setUnverified(!control.isCleanPrimary());
             }
         } catch (IOException damaged) {
             return Verdict.diverged(Phrase.of("storage.replica-damaged", damaged));
@@ -294,7 +297,20 @@ final class StandbyCommand {
                 return Verdict.diverged(Phrase.of("storage.replica-does-not-start", e));
             }
         }
-        return new Following(place, server, own, primary, gate).watch(limit);
+        Verdict verdict = watch(primary, limit);
+        if (verdict.kind() != Verdict.Kind.FOLLOWS || !settings.isUnverified()) {
+            return verdict;
+        }
+        settings.setUnverified(false);
+        settings.writeStandby(Optional.of(upstream));
+        server.reload();
+        return watch(primary, limit);
+    }
+
+    private Verdict watch(Sessions primary, Duration limit)
+            throws DatabaseException, InterruptedException {
+        return new Following(place, settings.applicationName(), server, own, primary, gate)
+                .watch(limit);
     }
 
     private void start(Upstream upstream, Duration limit)
