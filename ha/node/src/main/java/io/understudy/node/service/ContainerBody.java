@@ -39,7 +39,6 @@ final class ContainerBody implements ServiceBody {
 
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration SETTLE = Duration.ofMillis(100);
-    private static final int REMOVAL_ATTEMPTS = 20;
     private static final int MAX_SLICE_NAME = 200;
 
     /** The container's main process. */
@@ -143,15 +142,16 @@ final class ContainerBody implements ServiceBody {
 
     /** Docker refuses while it is removing the killed container itself. */
     private void removePrevious() throws IOException, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
+        long deadline = System.nanoTime() + timers.startLimit().toNanos();
+        while (true) {
             try {
                 engine.remove(launch.name());
                 return;
             } catch (IOException e) {
-                if (attempt == REMOVAL_ATTEMPTS || !e.getMessage().contains("in progress")) {
+                if (System.nanoTime() - deadline > 0 || !e.getMessage().contains("in progress")) {
                     throw e;
                 }
-                TimeUnit.NANOSECONDS.sleep(POLL.multipliedBy(attempt).toNanos());
+                TimeUnit.NANOSECONDS.sleep(SETTLE.toNanos());
             }
         }
     }
