@@ -117,7 +117,8 @@ record Comparison(
             return false;
         }
         long shrunk = seconds(first) - seconds(second);
-        return shrunk >= 0 && shrunk <= elapsed.toSeconds() + 1;
+        // One second for a clock tick, and one because the servers round in different directions.
+        return shrunk >= 0 && shrunk <= elapsed.toSeconds() + 2;
     }
 
     private static boolean isSessionTimeout(List<Attribute> attributes) {
