@@ -88,7 +88,6 @@ class SystemdIT {
                 Environment=HOME=%4$s
                 StandardOutput=append:%5$s
                 StandardError=append:%5$s
-                WatchdogSec=3
                 """
                         .formatted(
                                 root,
@@ -184,7 +183,7 @@ class SystemdIT {
             System.out.println(
                     "a launcher that hangs is ended by systemd after "
                             + (System.nanoTime() - stopped) / 1_000_000
-                            + " ms (WatchdogSec=3)");
+                            + " ms");
             load.awaitWritesAfter(System.nanoTime(), LIMIT);
             cluster.awaitServing(Layout.BETA, LIMIT);
             cluster.awaitWhole(Layout.BETA);
