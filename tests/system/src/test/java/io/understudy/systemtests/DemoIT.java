@@ -112,8 +112,11 @@ class DemoIT {
 
         Host.signal("KILL", Long.parseLong(demo.await("kill -9 (\\d+)")));
 
-        demo.await(
-                "(?s)(online again).*Chat: .*Chat: (\\d+) messages acknowledged, \\2 received, 0 duplicates");
+        demo.await("(?s)(online again).*Chat: .*Chat: ");
+        String complete =
+                "(?s)(online again).*Chat: .*Chat: (\\d+) messages acknowledged, \\2 received,";
+        Await.withoutRetry(() -> demo.await(complete));
+        demo.await(complete + " 0 duplicates");
         demo.stopAndCheck();
     }
 
