@@ -32,8 +32,9 @@ record Following(
     private static final int CERTAIN = 20;
 
     private static final String STATE =
-            "SELECT pg_last_wal_replay_lsn()::text, r.status, r.received_tli,"
-                    + " pg_last_wal_receive_lsn()::text"
+            "SELECT pg_last_wal_replay_lsn()::text, r.status, r.received_tli, "
+                    + Queries.ARRIVED
+                    + "::text"
                     + " FROM (SELECT 1) AS one LEFT JOIN pg_stat_wal_receiver r ON true";
 
     /**

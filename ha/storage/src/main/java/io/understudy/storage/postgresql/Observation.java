@@ -260,8 +260,9 @@ final class Observation {
                 // A standby whose verification was interrupted must be made to follow again.
                 + " w.status = 'streaming' AND strpos(w.conninfo, '"
                 + PostgresSettings.UNVERIFIED_NAME
-                + "') = 0 AND"
-                + " pg_last_wal_receive_lsn() >= pg_last_wal_replay_lsn() AS receives"
+                + "') = 0 AND "
+                + Queries.ARRIVED
+                + " >= pg_last_wal_replay_lsn() AS receives"
                 + " FROM (SELECT 1) AS one"
                 + " LEFT JOIN pg_stat_wal_receiver w ON true"
                 + " LEFT JOIN (SELECT *, "

@@ -16,6 +16,13 @@ final class Queries {
      */
     static final String FOLLOWS = "(state = 'streaming' AND flush_lsn <= sent_lsn)";
 
+    /**
+     * How far WAL has arrived, for a row of pg_stat_wal_receiver. A restarted standby does not
+     * flush what it had already replayed, so the flushed position stays at the start of the segment
+     * until the primary writes again.
+     */
+    static final String ARRIVED = "greatest(pg_last_wal_receive_lsn(), written_lsn)";
+
     private Queries() {}
 
     /** Returns the first column of the first row, as text; empty if there is none or it is null. */
