@@ -33,6 +33,11 @@
       <groupId>org.igniterealtime.smack</groupId>
       <artifactId>smack-tcp</artifactId>
     </dependency>
+    <!-- Without it Smack answers a roster push with malformed XML, and the server disconnects it. -->
+    <dependency>
+      <groupId>org.igniterealtime.smack</groupId>
+      <artifactId>smack-im</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.igniterealtime.smack</groupId>
       <artifactId>smack-java8</artifactId>

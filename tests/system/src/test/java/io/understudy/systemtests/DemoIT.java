@@ -2,6 +2,7 @@ package io.understudy.systemtests;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -116,7 +117,9 @@ class DemoIT {
         String complete =
                 "(?s)(online again).*Chat: .*Chat: (\\d+) messages acknowledged, \\2 received,";
         Await.withoutRetry(() -> demo.await(complete));
-        demo.await(complete + " 0 duplicates");
+        assertFalse(
+                Pattern.compile(", [1-9]\\d* duplicates").matcher(demo.output()).find(),
+                demo::output);
         demo.stopAndCheck();
     }
 
