@@ -50,7 +50,8 @@ class IdlePrimaryTest {
                             .seeded());
 
             assertEquals(Optional.empty(), beta.engine.observe().problem());
-            Wait.until("the standby attached", IDLE, () -> alpha.engine.observe().standbyCaughtUp());
+            Wait.until(
+                    "the standby attached", IDLE, () -> alpha.engine.observe().standbyCaughtUp());
         }
     }
 }
