@@ -1,5 +1,6 @@
 package io.understudy.storage.mariadb;
 
+import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -9,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Lists the complete transactions of a log file through the server, which can decrypt it. */
+/** Lists the complete transactions of log files through the server, which can decrypt it. */
 final class LogScanner {
 
     private static final Duration READ_LIMIT = Duration.ofMinutes(1);
@@ -19,7 +20,6 @@ final class LogScanner {
      */
     private static final int TORN_EVENT = 1220;
 
-    private final String file;
     private final Consumer<Transaction> consumer;
     private List<Gtid> initialState = List.of();
     private Optional<Transaction> open = Optional.empty();
@@ -27,25 +27,28 @@ final class LogScanner {
     /** A transaction and where it begins; a standalone one has no commit event. */
     record Transaction(Gtid gtid, String file, long offset, boolean standalone) {}
 
-    private LogScanner(String file, Consumer<Transaction> consumer) {
-        this.file = file;
+    private LogScanner(Consumer<Transaction> consumer) {
         this.consumer = consumer;
     }
 
-    static void scanRelayLog(Connections own, String file, Consumer<Transaction> consumer)
+    /** Reads the files in order. Unlike a binary log, a relay log can end within a transaction. */
+    static void scanRelayLogs(Connections own, List<Path> logs, Consumer<Transaction> consumer)
             throws SQLException {
-        new LogScanner(file, consumer).scan(own, "SHOW RELAYLOG EVENTS IN ");
+        LogScanner scanner = new LogScanner(consumer);
+        for (Path log : logs) {
+            scanner.scan(own, "SHOW RELAYLOG EVENTS IN ", log.getFileName().toString());
+        }
     }
 
     /** Returns the last GTID of each domain and server before the file. */
     static List<Gtid> scanBinaryLog(Connections own, String file, Consumer<Transaction> consumer)
             throws SQLException {
-        LogScanner scanner = new LogScanner(file, consumer);
-        scanner.scan(own, "SHOW BINLOG EVENTS IN ");
+        LogScanner scanner = new LogScanner(consumer);
+        scanner.scan(own, "SHOW BINLOG EVENTS IN ", file);
         return scanner.initialState;
     }
 
-    private void scan(Connections own, String command) throws SQLException {
+    private void scan(Connections own, String command, String file) throws SQLException {
         try {
             own.run(
                     READ_LIMIT,
@@ -56,7 +59,7 @@ final class LogScanner {
                             try (ResultSet events =
                                     statement.executeQuery(command + Connections.literal(file))) {
                                 while (events.next()) {
-                                    read(events);
+                                    read(file, events);
                                 }
                             }
                         }
@@ -69,7 +72,7 @@ final class LogScanner {
         }
     }
 
-    private void read(ResultSet event) throws SQLException {
+    private void read(String file, ResultSet event) throws SQLException {
         String type = event.getString("Event_type");
         String info = Objects.toString(event.getString("Info"), "");
         if (type.equals("Gtid_list")) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -97,10 +96,7 @@ final class RelayLogReplay {
 
     private void scan(Predicate<Gtid> isApplied) throws SQLException {
         missing.clear();
-        Consumer<Transaction> collector = one -> collect(one, isApplied.test(one.gtid()));
-        for (Path log : logs) {
-            LogScanner.scanRelayLog(own, log.getFileName().toString(), collector);
-        }
+        LogScanner.scanRelayLogs(own, logs, one -> collect(one, isApplied.test(one.gtid())));
     }
 
     private void collect(Transaction transaction, boolean applied) {

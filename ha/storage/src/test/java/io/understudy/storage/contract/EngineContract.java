@@ -55,6 +55,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the recovery relies on in every {@link DatabaseEngine}. */
 @Tag("servers")
@@ -153,6 +155,35 @@ abstract class EngineContract {
                 assertEquals(Set.of(), writers.missingOn(beta));
             }
         }
+    }
+
+    /** MariaDB and MySQL begin a new relay log after 16 MB, also within a transaction. */
+    @ParameterizedTest(name = "followed by {0} more")
+    @ValueSource(ints = {0, 1})
+    void aRestartedStandbyAppliesATransactionThatSpansSeveralLogFiles(int later) throws Exception {
+        pair.pair();
+        alpha.sql("CREATE TABLE wide (id int PRIMARY KEY, value text)");
+        try (Connection reader = beta.connect();
+                Statement onStandby = reader.createStatement();
+                Connection writer = alpha.connect();
+                Statement statement = writer.createStatement()) {
+            holdUpApplying(onStandby);
+            writer.setAutoCommit(false);
+            statement.execute(fillWide(0, 20_000));
+            statement.execute("INSERT INTO items VALUES (0)");
+            statement.execute(fillWide(20_000, 20_000));
+            writer.commit();
+            for (int id = 1; id <= later; id++) {
+                alpha.sql("INSERT INTO items VALUES (" + id + ")");
+            }
+            alpha.kill();
+            beta.kill();
+        }
+        beta.restartNode();
+        beta.promote(2);
+
+        assertEquals(List.of("40000"), beta.sql("SELECT count(*) FROM wide"));
+        assertEquals(List.of(Integer.toString(later + 1)), beta.sql("SELECT count(*) FROM items"));
     }
 
     @Test
