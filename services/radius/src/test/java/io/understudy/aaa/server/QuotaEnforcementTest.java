@@ -401,7 +401,9 @@ class QuotaEnforcementTest {
                         4,
                         16);
                 device.send(new DatagramPacket(answer, answer.length, datagram.getSocketAddress()));
-                if (seen.add(HexFormat.of().formatHex(order.authenticator()))) {
+                // Two orders of one second can be equal. A retransmission also has the same port.
+                String authenticator = HexFormat.of().formatHex(order.authenticator());
+                if (seen.add(datagram.getPort() + " " + authenticator)) {
                     ORDERS.add(
                             ends
                                     ? "disconnect " + session
