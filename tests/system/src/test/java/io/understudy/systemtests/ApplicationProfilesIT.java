@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Debian 13's packages on one booted pair: each is filled with data, protected with one command,
@@ -38,6 +40,7 @@ class ApplicationProfilesIT {
     private GuidePair pair;
 
     @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void applicationsAreProtectedAndSurviveAdministrationAndPowerLoss() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         try (BareHosts made = BareHosts.makeClient()) {
