@@ -13,6 +13,8 @@ const waiting = [];
 xmpp.streamManagement.on("fail", (stanza) => stanza.is("message") && waiting.unshift(stanza));
 xmpp.streamManagement.on("ack", (stanza) => stanza.is("message") && console.log(`acknowledged ${stanza.getChildText("body")}`));
 xmpp.on("error", (error) => console.error(String(error)));
+// A login that a disconnection interrupts leaves its listener behind, which spoils the next login.
+xmpp.on("disconnect", () => xmpp.removeAllListeners("nonza"));
 
 let appeared = false;
 xmpp.on("online", () => { appeared = false; });

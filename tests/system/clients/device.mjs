@@ -54,6 +54,8 @@ xmpp.on("error", (error) => {
     setTimeout(() => xmpp.reconnect.reconnect().catch(() => {}), 1000);
   }
 });
+// A login that a disconnection interrupts leaves its listener behind, which spoils the next login.
+xmpp.on("disconnect", () => xmpp.removeAllListeners("nonza"));
 xmpp.on("online", () => {
   needsSetUp = true;
   joined = false;
