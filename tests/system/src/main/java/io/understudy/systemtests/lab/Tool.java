@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** The host's network tools: {@code ip}, {@code nft}, {@code tc}. */
 public final class Tool {
@@ -45,7 +46,9 @@ public final class Tool {
             String said = Files.readString(output);
             if (!ended || process.exitValue() != 0) {
                 process.destroyForcibly();
-                throw new IllegalStateException(String.join(" ", command) + ": " + said.strip());
+                throw new IllegalStateException(
+                        String.join(" ", command) + ": " + said.strip(),
+                        ended ? null : new TimeoutException(LIMIT_SECONDS + " s have passed"));
             }
             return said;
         } catch (IOException e) {
