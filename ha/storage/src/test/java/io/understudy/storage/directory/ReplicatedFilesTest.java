@@ -145,7 +145,8 @@ class ReplicatedFilesTest extends FilePair {
         alpha.files.stop();
         sh(alpha.root, "echo unsent > edited; echo unsent > new");
         beta.files.serve(new Epoch(2));
-        sh(beta.root, "echo 2 > later; rm removed");
+        // Appends: a truncation during the takeover's check can look like an edit on the standby.
+        sh(beta.root, "echo 2 >> later; rm removed");
 
         start(beta, alpha, 2);
         Trees.assertEqual(beta.root, alpha.root);
