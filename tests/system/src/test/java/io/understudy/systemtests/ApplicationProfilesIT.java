@@ -188,6 +188,8 @@ class ApplicationProfilesIT {
                 run(ALPHA, "understudy protect cacti --address 10.77.0.100/24 --name web --yes"),
                 "converted to InnoDB",
                 "is protected");
+        // The job runner may be between two runs after the restart of its database.
+        run(ALPHA, "systemctl restart mediawiki-jobrunner");
         assertContains(
                 run(ALPHA, "understudy protect mediawiki --address 10.77.0.100/24 --yes"),
                 "added to the instance web");
