@@ -69,6 +69,29 @@ interface ContactScenarios {
     }
 
     @Test
+    default void usersWhoAddEachOtherAtTheSameTimeBecomeMutualContacts() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            String left = "left" + i;
+            String right = "right" + i;
+            pair().bench.add(left, "");
+            pair().bench.add(right, "");
+            ChatDevice first = withRoster(left, A);
+            ChatDevice second = withRoster(right, B);
+            for (String type : List.of("subscribe", "subscribed")) {
+                String presence = "<presence type='" + type + "' to='%s@" + DOMAIN + "'/>";
+                first.stream.say(presence.formatted(right));
+                second.stream.say(presence.formatted(left));
+                first.ping();
+                second.ping();
+            }
+            for (ChatDevice device : List.of(first, second)) {
+                String roster = device.ok("get", "", ROSTER);
+                assertTrue(roster.contains("subscription='both'"), roster);
+            }
+        }
+    }
+
+    @Test
     default void aDisabledUserIsLoggedOutAndKeepsMessagesUntilEnabled() throws Exception {
         ChatDevice ann = pair().online("ann", "desk", A);
         change("ann", null, true);

@@ -39,7 +39,12 @@ read_roster_version(User, Host) -> mod_roster_sql:read_roster_version(User, Host
 write_roster_version(User, Host, Within, Version) ->
     mod_roster_sql:write_roster_version(User, Host, Within, Version).
 
-get_roster_item(User, Host, Contact) -> mod_roster_sql:get_roster_item(User, Host, Contact).
+%% ejabberd reads an item, and writes it back changed in the same transaction. The sessions of the
+%% user and of the contact may both do that at once, and the item may have no row to lock yet.
+get_roster_item(User, Host, Contact) ->
+    Key = understudy_sql:text(<<User/binary, " ", (jid:encode(Contact))/binary>>),
+    ejabberd_sql:sql_query_t([["SELECT pg_advisory_xact_lock(35, hashtext(", Key, "))::text"]]),
+    mod_roster_sql:get_roster_item(User, Host, Contact).
 
 read_subscription_and_groups(User, Host, Contact) ->
     mod_roster_sql:read_subscription_and_groups(User, Host, Contact).
