@@ -44,6 +44,7 @@ record SplitSubsystem(Splits service, LoserData data) {
         SplitRecorder recorder =
                 new SplitRecorder(repository, data, events, announce, context.wall());
         cluster.casting().onSplit(recorder);
+        cluster.casting().onSplit(recoveries.historyCheck());
         recoveries.historyCheck().serve(cluster.server(), recorder);
         SplitNode local = new LocalSplitNode(context.node().name().value(), repository, data);
         RemoteSplitNode.serve(cluster.server(), local);

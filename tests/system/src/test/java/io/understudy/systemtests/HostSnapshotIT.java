@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.understudy.systemtests.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,9 @@ class HostSnapshotIT {
 
     private void newerDataThatReturnsLateIsKeptAsASplit() throws IOException {
         Path snapshot = snapshotAlpha("second");
+        // Begins a term of the casting vote that the snapshot lacks.
+        hosts.type(BETA, "systemctl restart understudy-node");
+        site.bringHome();
         hosts.type(ALPHA, "echo 'his password' | understudy radius users add latecomer");
         setBack(snapshot);
         hosts.server(ALPHA).powerOn();
@@ -63,6 +67,8 @@ class HostSnapshotIT {
                         ALPHA,
                         "$(understudy alarms | grep -om1 'understudy instance split show [0-9-]*')",
                         "latecomer");
+        String splits = hosts.type(ALPHA, "understudy instance split list --json");
+        assertEquals(1, Pattern.compile("\"settledAt\"").matcher(splits).results().count(), splits);
     }
 
     /** The pause for the copy may cause a failover. */

@@ -1,6 +1,7 @@
 package io.understudy.node.split;
 
 import io.understudy.cluster.casting.SettledSplit;
+import io.understudy.cluster.casting.SplitListener;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerException;
@@ -31,7 +32,7 @@ import java.util.function.LongSupplier;
  * cannot tell, since it still lists that host as in sync. So the nodes compare their logs before
  * one leads or follows.
  */
-public final class HistoryCheck {
+public final class HistoryCheck implements SplitListener {
 
     private static final System.Logger LOG = System.getLogger(HistoryCheck.class.getName());
     private static final PeerEndpoint<Positions, Positions> POSITIONS =
@@ -49,6 +50,9 @@ public final class HistoryCheck {
 
     /** A peer that asks again must not open another split. */
     private final Map<InstanceName, Instant> splitTimes = new ConcurrentHashMap<>();
+
+    /** Not stored: after another revert, the peer may already keep a copy under its ID. */
+    private volatile Optional<SettledSplit> lastWon = Optional.empty();
 
     /** On the wire. There are no positions in a question, or from a node that is still starting. */
     record Positions(String instance, String node, Map<String, String> byDatabase) {}
@@ -72,6 +76,16 @@ public final class HistoryCheck {
         splits = recorder;
         server.handle(POSITIONS, request -> positions(InstanceName.of(request.body().instance())));
         server.handle(COMPARE, request -> compare(request.body()));
+    }
+
+    @Override
+    public void won(SettledSplit split) {
+        lastWon = Optional.of(split);
+    }
+
+    @Override
+    public void lost(SettledSplit split) {
+        lastWon = Optional.empty();
     }
 
     private NodeName self() {
@@ -172,9 +186,20 @@ public final class HistoryCheck {
         if (parts.history().findSetBack(other.byDatabase()).isEmpty()) {
             return new Result(null);
         }
-        Instant at = splitTimes.computeIfAbsent(instance, first -> splits.wall().instant());
-        splits.wonAfterSetBack(
-                SettledSplit.of(at, self(), NodeName.of(other.node()), Set.of(instance)));
+        NodeName peer = NodeName.of(other.node());
+        Instant at = splitTimes.computeIfAbsent(instance, first -> splitTime(instance, peer));
+        splits.wonAfterSetBack(SettledSplit.of(at, self(), peer, Set.of(instance)));
         return new Result(at);
+    }
+
+    /**
+     * A revert can also set the casting vote back, which is settled as a split first. The data then
+     * belongs to that split, so that there is one alarm and one ID.
+     */
+    private Instant splitTime(InstanceName instance, NodeName peer) {
+        return lastWon.filter(
+                        won -> won.loser().equals(peer) && !won.instances().contains(instance))
+                .map(SettledSplit::partedAt)
+                .orElseGet(splits.wall()::instant);
     }
 }

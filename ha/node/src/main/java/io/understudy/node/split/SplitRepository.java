@@ -43,12 +43,12 @@ public final class SplitRepository {
         return records.stream().filter(split -> split.id().equals(id)).findFirst();
     }
 
-    /** Stores a split or merges it into its record; returns whether it is new. */
+    /** Stores a split or merges it into its record; returns whether it or an instance is new. */
     synchronized boolean save(SplitRecord split) throws IOException {
         Optional<SplitRecord> known = find(split.id());
         SplitRecord merged = known.map(earlier -> earlier.merge(split)).orElse(split);
         store(Stream.concat(without(split.id()), Stream.of(merged)).toList());
-        return known.isEmpty();
+        return known.isEmpty() || !known.get().instances().containsAll(split.instances());
     }
 
     synchronized void remove(String id) throws IOException {
