@@ -15,6 +15,8 @@ xmpp.streamManagement.on("ack", (stanza) => stanza.is("message") && console.log(
 xmpp.on("error", (error) => console.error(String(error)));
 // A login that a disconnection interrupts leaves its listener behind, which spoils the next login.
 xmpp.on("disconnect", () => xmpp.removeAllListeners("nonza"));
+// It may also send the proof of that login in the next one, and then waits offline.
+xmpp.on("error", (error) => error.name === "SASLError" && xmpp.disconnect());
 
 let appeared = false;
 xmpp.on("online", () => { appeared = false; });

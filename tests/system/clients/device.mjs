@@ -56,6 +56,8 @@ xmpp.on("error", (error) => {
 });
 // A login that a disconnection interrupts leaves its listener behind, which spoils the next login.
 xmpp.on("disconnect", () => xmpp.removeAllListeners("nonza"));
+// It may also send the proof of that login in the next one, and then waits offline.
+xmpp.on("error", (error) => error.name === "SASLError" && xmpp.disconnect());
 xmpp.on("online", () => {
   needsSetUp = true;
   joined = false;
