@@ -199,7 +199,8 @@ class ClusterBackupPagesTest {
         user.confirm();
         user.sees("#backup-run", "is replaced");
         assertEquals("replace mariadb", backups.requests.get(2));
-        assertEquals(0, user.count(".restored"));
+        // A poll that began before the replacement can show the result beside the old card.
+        browser.until("!document.querySelector('.restored')");
     }
 
     @Test
