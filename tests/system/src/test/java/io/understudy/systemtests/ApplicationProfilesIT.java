@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,9 @@ class ApplicationProfilesIT {
     private static final String POLL =
             "su www-data -s /bin/sh -c 'php /usr/share/cacti/site/poller.php --force'";
     private static final String GRAPH = "rrdtool last /var/lib/cacti/rra/*proc*.rrd";
+
+    /** The DHCP clients' addresses, by client number. */
+    private final List<String> leases = new ArrayList<>();
 
     private BareHosts hosts;
     private GuidePair pair;
@@ -125,13 +129,28 @@ class ApplicationProfilesIT {
         edit(API.formatted("10.77.0.1"), "Before");
         run(ALPHA, POLL + "; " + GRAPH + "; mosquitto_pub -r -t door -m open");
         await(CLIENT, "zabbix_sender -z 10.77.0.1 -s switch -k errors -o 41");
-        assertEquals("10.77.0.150", lease(1));
+        newClientGetsAFreeAddress();
     }
 
     private void edit(String wiki, String title) {
         assertContains(
                 run(CLIENT, wiki + "-d action=edit -d text=Text -d token=%2B%5C -d title=" + title),
                 "Success");
+    }
+
+    /** Kea offers the next address for each repeated request, so the number is not fixed. */
+    private void newClientGetsAFreeAddress() {
+        String address = lease(leases.size());
+        assertTrue(address.startsWith("10.77.0.1"), () -> "no lease from the pool: " + address);
+        assertFalse(leases.contains(address), () -> address + " is already in " + leases);
+        leases.add(address);
+    }
+
+    /** The last client asks first, because a server without leases would give it the first one. */
+    private void clientsKeepTheirAddresses() {
+        for (int client = leases.size() - 1; client >= 0; client--) {
+            assertEquals(leases.get(client), lease(client));
+        }
     }
 
     private String lease(int client) {
@@ -282,7 +301,7 @@ class ApplicationProfilesIT {
     private void powerLoss() throws IOException {
         edit(WIKI, "Protected");
         upload("Sent");
-        assertEquals("10.77.0.151", lease(2));
+        newClientGetsAFreeAddress();
         run(ALPHA, "understudy instance sync-files web; understudy instance sync-files kea");
         // Keeps the next upload from being sent.
         run(BETA, "mv /var/lib/mediawiki/images/.understudy /var/lib/marker");
@@ -302,7 +321,8 @@ class ApplicationProfilesIT {
         await(
                 BETA,
                 "mariadb zabbix -Ne 'SELECT sum(DISTINCT value) FROM history_uint' | grep -x 83");
-        assertEquals("10.77.0.152", lease(3));
+        newClientGetsAFreeAddress();
+        clientsKeepTheirAddresses();
         assertEquals("open", run(BETA, "mosquitto_sub -h 10.77.0.102 -t door -C 1 -W 20"));
         String events = run(BETA, "understudy events --instance web");
         assertContains(events, "may be missing");
@@ -387,6 +407,6 @@ class ApplicationProfilesIT {
         run(
                 BETA,
                 "systemctl start kea-dhcp4-server; test -f /etc/cron.d/minute -a ! -h /etc/cron.d/minute");
-        assertEquals("10.77.0.152", lease(3));
+        clientsKeepTheirAddresses();
     }
 }
