@@ -14,7 +14,8 @@ abstract class ChatScenarios
                 RoomScenarios,
                 AccountScenarios,
                 ContactScenarios,
-                InputScenarios {
+                InputScenarios,
+                LogScenarios {
 
     private final String settings;
     private ChatPair pair;

@@ -376,6 +376,7 @@ class PresenceIT {
         Path files = cluster.layout().data(BETA);
         String log =
                 Files.readString(files.resolve("logs/play-presence.log"))
+                        + Files.readString(files.resolve("logs/database-play-play.log"))
                         + Files.readString(files.resolve("presence/own/ejabberd.log"));
         for (String secret :
                 List.of(

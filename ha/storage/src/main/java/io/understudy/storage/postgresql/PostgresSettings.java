@@ -324,6 +324,8 @@ final class PostgresSettings {
         lines.add("tcp_keepalives_idle = 60");
         lines.add("tcp_keepalives_interval = 10");
         lines.add("tcp_keepalives_count = 6");
+        // Statements fail in every failover, and may quote passwords or chat messages.
+        lines.add("log_min_error_statement = panic");
         if (usesConnectionBudget()) {
             lines.add("max_connections = " + ConnectionBudget.BUNDLED_LIMIT);
         }

@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -288,6 +289,21 @@ class SettingsTest {
         assertFalse(follow(alpha, beta, SECOND).seeded());
         assertEquals("350", alpha.ask("SHOW max_connections"));
         assertEquals("", notice(alpha) + notice(beta));
+    }
+
+    @Test
+    void a_failed_statement_is_logged_only_if_the_operator_asks() throws Exception {
+        Path log = alpha.data.resolve("logs/database-nms-nms.log");
+
+        assertThrows(SQLException.class, () -> alpha.execute("UPDATE first SET a = 'secret'"));
+        alpha.engine.configure(Map.of("log_min_error_statement", "error"));
+        Wait.until("the setting", LIMIT, () -> obeys(alpha, "log_min_error_statement", "error"));
+        assertThrows(SQLException.class, () -> alpha.execute("UPDATE second SET a = 'shown'"));
+
+        Wait.until("the statement", LIMIT, () -> Files.readString(log).contains("'shown'"));
+        String text = Files.readString(log);
+        assertTrue(text.contains("relation \"first\" does not exist"), text);
+        assertFalse(text.contains("secret"), text);
     }
 
     private static boolean hasGrown(DatabasePair.Side side) throws Exception {

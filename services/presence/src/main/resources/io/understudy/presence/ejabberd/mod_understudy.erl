@@ -3,7 +3,7 @@
 -behaviour(gen_mod).
 
 -export([start/2, stop/1, depends/2, mod_options/1, mod_doc/0]).
--export([host/0, add_hooks/3, keep/2, told/1, discreet/2]).
+-export([host/0, add_hooks/3, keep/2, told/1, discreet/2, bare/1]).
 
 start(Host, _Options) ->
     %% Each connection would tell of each try; the presence service says it once.
@@ -58,8 +58,19 @@ discreet(#{msg := {"** " ++ _, [_ | _] = Values}} = Event, _) ->
     Event#{msg => {"A process has ended: ~0P", [bare([hd(Values), lists:last(Values)]), 20]}};
 discreet(#{msg := {"Hook " ++ _, [Hook, Module, Function | _]}} = Event, _) ->
     Event#{msg => {"The hook ~p has failed in ~p:~p", [Hook, Module, Function]}};
+%% A failed statement and the detail of its error quote messages and password verifiers.
+discreet(#{msg := {"SQL query " ++ _, [_ | _] = Values}} = Event, _) ->
+    Event#{msg => {"An SQL statement has failed: ~0tP", [sql_error(lists:last(Values)), 100]}};
+discreet(#{msg := {Format, Values}, meta := #{mfa := {ejabberd_sql, Function, _}}} = Event, _)
+  when is_list(Format) ->
+    Event#{msg => {"A database request has failed in ~p: ~0P", [Function, bare(Values), 20]}};
 discreet(Event, _) ->
     Event.
+
+%% Returns PostgreSQL's SQLSTATE and message, or ejabberd's own text, as for a timeout.
+sql_error([{_, _} | _] = Fields) -> [Field || {Key, _} = Field <- Fields, Key == code orelse Key == message];
+sql_error(Text) when is_binary(Text) -> Text;
+sql_error(Other) -> bare(Other).
 
 %% Returns a term with its names and shape, and without its texts.
 bare(Term) when is_atom(Term); is_pid(Term) -> Term;

@@ -73,7 +73,7 @@ patiently(Try, Deadline) ->
             timer:sleep(?PAUSE_MILLIS div 2 + rand:uniform(?PAUSE_MILLIS)),
             patiently(Try, Deadline);
         {{again, Why}, false} ->
-            end_session({database_away, Why})
+            end_session({database_away, mod_understudy:bare(Why)})
     end.
 
 %% Hooks catch every exception and go on, and the client would be acknowledged.
