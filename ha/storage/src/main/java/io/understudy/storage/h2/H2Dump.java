@@ -43,7 +43,7 @@ final class H2Dump implements Dump {
             String script = whole ? "SCRIPT" : "SCRIPT NODATA";
             this.content = new Script(session.createStatement().executeQuery(script));
         } catch (SQLException e) {
-            H2Sessions.close(session);
+            H2Sessions.close(file, session);
             throw H2Trouble.of(file, e);
         }
     }
@@ -63,7 +63,7 @@ final class H2Dump implements Dump {
 
     @Override
     public void close() {
-        H2Sessions.close(session);
+        H2Sessions.close(file, session);
     }
 
     /** The rows of a script, one command each, as text. */

@@ -107,7 +107,7 @@ record H2Files(Path directory, String name) {
             }
             if (host.isPresent()) {
                 exchange(next);
-                H2Sessions.shutDown(host.get());
+                H2Sessions.shutDown(live(), host.get());
                 return;
             }
         }

@@ -69,7 +69,7 @@ final class H2Load implements LoadingDump {
                 run.setString(1, script.toString());
                 run.execute();
             } finally {
-                H2Sessions.close(session);
+                H2Sessions.close(target, session);
             }
             try (FileChannel written = FileChannel.open(target, StandardOpenOption.WRITE)) {
                 written.force(true);

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.h2.api.ErrorCode;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
@@ -30,7 +31,14 @@ final class H2Sessions {
 
     private static final System.Logger LOG = System.getLogger(H2Sessions.class.getName());
 
+    /** By file. Keeps a session from beginning while another one shuts its database down. */
+    private static final Map<Path, Object> LOCKS = new ConcurrentHashMap<>();
+
     private H2Sessions() {}
+
+    private static Object lock(Path file) {
+        return LOCKS.computeIfAbsent(file, any -> new Object());
+    }
 
     /**
      * Opens a database that other processes may have open or open meanwhile.
@@ -83,7 +91,7 @@ final class H2Sessions {
         } catch (SQLException e) {
             throw H2Trouble.of(file, e);
         } finally {
-            close(session);
+            close(file, session);
         }
     }
 
@@ -113,14 +121,16 @@ final class H2Sessions {
      * Ends a session, and closes a database that this process has opened and nobody else uses: it
      * may be set to stay open for ever.
      */
-    static void close(Connection session) {
-        try (session) {
-            String open = "SELECT count(*) FROM information_schema.sessions";
-            if (here(session) && column(session, open).get(0).equals("1")) {
-                execute(session, "SHUTDOWN");
+    static void close(Path file, Connection session) {
+        synchronized (lock(file)) {
+            try (session) {
+                String open = "SELECT count(*) FROM information_schema.sessions";
+                if (here(session) && column(session, open).get(0).equals("1")) {
+                    execute(session, "SHUTDOWN");
+                }
+            } catch (SQLException e) {
+                LOG.log(System.Logger.Level.DEBUG, "ending a session", e);
             }
-        } catch (SQLException e) {
-            LOG.log(System.Logger.Level.DEBUG, "ending a session", e);
         }
     }
 
@@ -158,14 +168,14 @@ final class H2Sessions {
         if (here(session)) {
             return Optional.of(session);
         }
-        close(session);
+        close(file, session);
         return Optional.empty();
     }
 
     /** Returns whether nobody can open a database any more. */
     static boolean damaged(Access access, Path file) throws EngineException {
         try {
-            close(shared(access, file));
+            close(file, shared(access, file));
             return false;
         } catch (EngineException e) {
             if (e.getCause() instanceof SQLException sql
@@ -177,11 +187,16 @@ final class H2Sessions {
     }
 
     /** Closes the session's database for everybody. */
-    static void shutDown(Connection session) {
-        try (session) {
-            execute(session, "SHUTDOWN");
-        } catch (SQLException e) {
-            LOG.log(System.Logger.Level.DEBUG, "H2 closed the connection before it answered", e);
+    static void shutDown(Path file, Connection session) {
+        synchronized (lock(file)) {
+            try (session) {
+                execute(session, "SHUTDOWN");
+            } catch (SQLException e) {
+                LOG.log(
+                        System.Logger.Level.DEBUG,
+                        "H2 closed the connection before it answered",
+                        e);
+            }
         }
     }
 
@@ -201,8 +216,10 @@ final class H2Sessions {
             throws EngineException {
         try {
             // Not through DriverManager, which only knows drivers of certain class loaders.
-            return new org.h2.Driver()
-                    .connect("jdbc:h2:file:" + stem(file) + options, login(access));
+            synchronized (lock(file)) {
+                return new org.h2.Driver()
+                        .connect("jdbc:h2:file:" + stem(file) + options, login(access));
+            }
         } catch (SQLException e) {
             throw H2Trouble.of(file, e);
         }

@@ -1,6 +1,7 @@
 package io.understudy.storage.h2;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,7 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.h2.mvstore.DataUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +85,30 @@ class H2SnapshotsTest extends SnapshotsContract {
         try (H2Service service = new H2Service(access, "")) {
             service.awaitRows(1);
         }
+    }
+
+    @Test
+    void oneSessionThatEndsDoesNotCloseTheDatabaseUnderAnother() throws Exception {
+        place.create("busy_db");
+        generation("busy_db", 1);
+        Access access = place.access("busy_db");
+        Callable<Void> reader =
+                () -> {
+                    for (int turn = 0; turn < 40; turn++) {
+                        assertFalse(engine.isEmpty(access));
+                        Thread.sleep(turn % 8);
+                    }
+                    return null;
+                };
+        ExecutorService threads = Executors.newFixedThreadPool(2);
+        try {
+            for (Future<Void> result : threads.invokeAll(List.of(reader, reader))) {
+                result.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        assertFalse(Files.exists(Path.of(access.host(), "busy_db.lock.db")), "it is still open");
     }
 
     @Test
