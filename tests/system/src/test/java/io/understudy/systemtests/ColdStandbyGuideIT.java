@@ -40,11 +40,6 @@ class ColdStandbyGuideIT {
                 (host, lines) -> {
                     if (lines.contains("understudy backup run ")) {
                         pair.awaitOutput(host, "understudy status", "nms is active on alpha");
-                        // The standby answers only after its next periodic check.
-                        pair.awaitOutput(
-                                host,
-                                "understudy backup standby check nms --now",
-                                "(?s)\\A(?!.*does\\s+not\\s+know)");
                         hosts.type(
                                 host,
                                 PSQL

@@ -3,6 +3,7 @@ package io.understudy.backup.preflight;
 import io.understudy.backup.preflight.Question.Reply;
 import io.understudy.backup.preflight.Question.What;
 import io.understudy.cluster.peer.PeerEndpoint;
+import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.copy.Finding;
 import io.understudy.core.copy.LinkFacts.Port;
@@ -45,6 +46,7 @@ final class PeerProbe {
     private static final Duration STEP = Duration.ofSeconds(2);
     private static final Duration ENOUGH = Duration.ofMillis(250);
     private static final int ROUNDS = 9;
+    private static final long RETRY_MILLIS = 200;
 
     private final NodeAccess access;
 
@@ -57,6 +59,30 @@ final class PeerProbe {
 
     /** The result of rounds: how far the other's clock is ahead, and the usual round trip. */
     record Rounds(Duration ahead, Duration roundTrip) {}
+
+    /**
+     * Waits while a member has no handler for the questions. It registers one only some seconds
+     * after its first cold database is configured. The measurements report any failure.
+     */
+    void awaitHandler(NodeName peer, Duration limit) {
+        long end = access.nanos().getAsLong() + limit.toNanos();
+        try {
+            while (lacksHandler(peer) && access.nanos().getAsLong() - end < 0) {
+                Thread.sleep(RETRY_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean lacksHandler(NodeName peer) throws InterruptedException {
+        try {
+            begin(peer, new Question(What.TIME, null, 0), STEP).toCompletableFuture().get();
+            return false;
+        } catch (ExecutionException e) {
+            return PeerException.isUnknown(e.getCause(), QUESTIONS);
+        }
+    }
 
     /**
      * Asks for the time again and again. The quickest answer tells the clocks apart best: the other

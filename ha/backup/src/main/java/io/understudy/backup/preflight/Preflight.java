@@ -37,6 +37,7 @@ public final class Preflight implements AutoCloseable {
 
     private static final Duration FACTS_LIMIT = HostLook.LIMIT.plusSeconds(3);
     private static final Duration MEASURE_LIMIT = Duration.ofSeconds(8);
+    private static final Duration HANDLER_LIMIT = Duration.ofSeconds(10);
 
     /** At most so many questions that take seconds are answered at a time. */
     private static final int AT_A_TIME = 2;
@@ -70,7 +71,7 @@ public final class Preflight implements AutoCloseable {
     }
 
     /**
-     * Looks now. Blocks for some seconds, 90 at most; a node that does not answer is told in the
+     * Looks now. Blocks for some seconds, 100 at most; a node that does not answer is told in the
      * checks. Two looks at the same time measure a slower line than there is.
      *
      * @param instance with cold databases, of whose nodes this one is
@@ -114,6 +115,7 @@ public final class Preflight implements AutoCloseable {
 
     private Comparison compare(InstanceConfiguration instance, CopyPlan plan, boolean servedThere) {
         NodeName peer = instance.peerOf(self);
+        probe.awaitHandler(peer, HANDLER_LIMIT);
         Finding<Rounds> rounds = probe.rounds(peer);
         Side own;
         Side other;

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +103,23 @@ class PreflightTest {
         }
         assertEquals("beta:" + transfer, named(view, "PORTS").here());
         assertEquals("alpha:" + transfer, named(view, "PORTS").there());
+    }
+
+    @Test
+    void aStandbyThatHasNotRegisteredItsHandlerYetIsWaitedFor(@TempDir Path directory)
+            throws Exception {
+        onBeta.close();
+        beta.close();
+        beta = new LoopbackNode(BETA, port, directory);
+        beta.active = alpha.active;
+        beta.groups = alpha.groups;
+
+        CompletableFuture<PreflightView> view =
+                CompletableFuture.supplyAsync(() -> onAlpha.look(instance(CopyPlan.Mode.STANDBY)));
+        Thread.sleep(1500);
+        onBeta = new Preflight(beta, ofBeta, transfer);
+
+        assertEquals("PASSED", named(view.get(), "PORTS").result());
     }
 
     @Test

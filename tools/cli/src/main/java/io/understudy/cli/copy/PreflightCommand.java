@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 public final class PreflightCommand extends RemoteCommand {
 
     /** The nodes measure bandwidth, which takes up to a minute. */
-    private static final Duration LOOK_LIMIT = Duration.ofSeconds(90);
+    private static final Duration LOOK_LIMIT = Duration.ofSeconds(100);
 
     @Parameters(index = "0", paramLabel = "INSTANCE", descriptionKey = "INSTANCE")
     private String instance;
