@@ -376,6 +376,10 @@ public final class InstanceLoop implements AutoCloseable {
 
     private void beginLocal(Effect effect) {
         if (effect instanceof Effect.Execute e) {
+            if (e.step() == Step.KILL) {
+                // The kill waits for the running step, which may wait for a frozen database.
+                around.guard().leases().ifPresent(guard -> guard.discard(instance));
+            }
             lane.execute(e);
         } else if (effect instanceof Effect.Nudge) {
             all.nudge();
