@@ -63,6 +63,9 @@ record Batch(List<TestClass> classes) {
                 || first().tier() == Tier.CAMPAIGN
                 // It saturates the host.
                 || first().name().endsWith(".OverloadIT")
+                // Beside another cluster, their leases lapse and unplanned moves follow.
+                || first().name().endsWith(".ServiceHealthIT")
+                || first().name().endsWith(".ShareFaultsIT")
                 // Its old release has no CPU weights, and loses its lease beside another cluster.
                 || first().name().endsWith(".PackageUpgradeIT");
     }
