@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /** Measures the way to another member. Every method blocks, for some seconds at most. */
 final class PeerProbe {
@@ -68,7 +69,7 @@ final class PeerProbe {
         long end = access.nanos().getAsLong() + limit.toNanos();
         try {
             while (lacksHandler(peer) && access.nanos().getAsLong() - end < 0) {
-                Thread.sleep(RETRY_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
