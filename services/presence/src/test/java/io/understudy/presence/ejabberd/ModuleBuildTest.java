@@ -62,7 +62,12 @@ class ModuleBuildTest {
                 "understudy_sql.erl");
         Files.writeString(
                 directory.resolve("mod_understudy.erl"),
-                "-module(mod_understudy). -export([host/0]). host() -> none.\n");
+                """
+                -module(mod_understudy).
+                -export([host/0, bare/1]).
+                host() -> none.
+                bare(Term) -> Term.
+                """);
         Files.writeString(
                 directory.resolve("mod_mam.erl"),
                 """
