@@ -2,6 +2,7 @@ package io.understudy.backup.preflight;
 
 import static io.understudy.backup.testing.LoopbackNode.ALPHA;
 import static io.understudy.backup.testing.LoopbackNode.BETA;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -35,7 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,9 +115,13 @@ class PreflightTest {
         beta.active = alpha.active;
         beta.groups = alpha.groups;
 
-        CompletableFuture<PreflightView> view =
-                CompletableFuture.supplyAsync(() -> onAlpha.look(instance(CopyPlan.Mode.STANDBY)));
-        Thread.sleep(1500);
+        FutureTask<PreflightView> view =
+                new FutureTask<>(() -> onAlpha.look(instance(CopyPlan.Mode.STANDBY)));
+        Thread asker = new Thread(view);
+        asker.start();
+        // Its first timed wait comes after a refusal.
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> view.isDone() || asker.getState() == Thread.State.TIMED_WAITING);
         onBeta = new Preflight(beta, ofBeta, transfer);
 
         assertEquals("PASSED", named(view.get(), "PORTS").result());
