@@ -31,17 +31,22 @@ class LeaseLossIT {
     void aStepThatWaitsForTheFrozenDatabaseDoesNotDelayTheRestart(Cluster cluster) {
         cluster.bringHome();
         cluster.awaitWhole(ALPHA);
-        // The standby rejoins after a checkpoint, so that step now hangs.
-        cluster.stop(backend(cluster, "checkpointer").orElseThrow().pid());
-        loseLease(cluster, "is thawed");
-        Await.value("alpha waits for a checkpoint", LIMIT, () -> backend(cluster, "CHECKPOINT"));
+        try (Load load = cluster.load()) {
+            // The standby rejoins after a checkpoint, so that step now hangs.
+            cluster.stop(backend(cluster, "checkpointer").orElseThrow().pid());
+            loseLease(cluster, "is thawed");
+            Await.value(
+                    "alpha waits for a checkpoint", LIMIT, () -> backend(cluster, "CHECKPOINT"));
 
-        loseLease(cluster, KILLED);
+            loseLease(cluster, KILLED);
 
-        List<String> kills = guardLog(cluster, KILLED);
-        String kill = kills.get(kills.size() - 1);
-        assertEquals("it cannot resume", kill.substring(kill.lastIndexOf(": ") + 2));
-        cluster.awaitWhole(ALPHA);
+            List<String> kills = guardLog(cluster, KILLED);
+            String kill = kills.get(kills.size() - 1);
+            assertEquals("it cannot resume", kill.substring(kill.lastIndexOf(": ") + 2));
+            load.awaitWritesAfter(System.nanoTime(), LIMIT);
+            cluster.awaitWhole(ALPHA);
+            load.finish().assertGood();
+        }
     }
 
     /**
