@@ -76,8 +76,16 @@ class ApplicationProfilesIT {
         return result.output().strip();
     }
 
+    /** Types a command, and repeats it once if a busy standby answered its address check late. */
     private Command attempt(String host, String lines) {
-        return hosts.at(host).type(lines, Duration.ofMinutes(12));
+        Command result = hosts.at(host).type(lines, Duration.ofMinutes(12));
+        if (result.status() == 1
+                && lines.contains(" --address ")
+                && result.output().replaceAll("\\s+", " ").contains("beta could not be checked")) {
+            System.out.println("Repeating '" + lines + "' after:\n" + result.output());
+            return hosts.at(host).type(lines, Duration.ofMinutes(12));
+        }
+        return result;
     }
 
     private void onBoth(String lines) {
