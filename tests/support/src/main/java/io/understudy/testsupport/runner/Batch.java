@@ -66,6 +66,7 @@ record Batch(List<TestClass> classes) {
                 // Beside another cluster, their leases lapse and unplanned moves follow.
                 || first().name().endsWith(".ServiceHealthIT")
                 || first().name().endsWith(".ShareFaultsIT")
+                || first().name().endsWith(".NightShiftIT")
                 // Its old release has no CPU weights, and loses its lease beside another cluster.
                 || first().name().endsWith(".PackageUpgradeIT");
     }
