@@ -4,7 +4,7 @@
 
   <groupId>io.understudy</groupId>
   <artifactId>understudy</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>Understudy</name>
   <description>High availability for two Linux servers.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.understudy</groupId>
     <artifactId>understudy</artifactId>
-    <version>1.1.0</version>
+    <version>1.2.0</version>
   </parent>
   <artifactId>understudy-web</artifactId>
   <packaging>war</packaging>
