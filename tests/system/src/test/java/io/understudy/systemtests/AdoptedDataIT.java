@@ -35,7 +35,7 @@ class AdoptedDataIT extends AdoptedPair {
                 services:
                   - { name: uploads, kind: process, start: [sh, /srv/upload.sh] }
             END
-            understudy apply -f campus.yaml
+            understudy config apply -f campus.yaml
             """;
 
     @Test
@@ -49,7 +49,7 @@ class AdoptedDataIT extends AdoptedPair {
                 flushPrivilegesOnTheStandby(pair);
                 assertEquals(ALPHA, pair.awaitRedundancy());
                 List<String> synced = files(ALPHA);
-                hosts.type(ALPHA, "understudy files sync site");
+                hosts.type(ALPHA, "understudy instance sync-files site");
 
                 hosts.lab().unplug(ALPHA);
                 hosts.type(

@@ -67,7 +67,7 @@ final class AdoptedFaults {
     }
 
     private void move() {
-        String command = active.equals(ALPHA) ? "switchover " : "fallback ";
+        String command = active.equals(ALPHA) ? "switchover " : "failback ";
         hosts.type(active, "understudy " + command + server.instance() + " --wait 90s");
     }
 

@@ -28,7 +28,7 @@ class AdoptedRestartIT extends AdoptedPair {
                   - { name: postgresql, engine: postgresql, adopt: $(ls -d /var/lib/postgresql/*/main) }
                 files: [{ path: /srv/site }]
             END
-            understudy apply -f campus.yaml
+            understudy config apply -f campus.yaml
             """;
 
     /** The instance has no services. With manual failover the server is restarted in place. */
@@ -47,7 +47,9 @@ class AdoptedRestartIT extends AdoptedPair {
                 load.assertNothingLost();
 
                 pair.awaitReady("site");
-                hosts.type(ALPHA, "echo later > /srv/site/later.dat; understudy files sync site");
+                hosts.type(
+                        ALPHA,
+                        "echo later > /srv/site/later.dat; understudy instance sync-files site");
                 assertHasFiles(BETA, files(ALPHA));
 
                 hosts.type(BETA, DebianDatabases.PSQL + "-c 'SELECT pg_wal_replay_pause()'");

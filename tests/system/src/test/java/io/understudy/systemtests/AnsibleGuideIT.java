@@ -52,8 +52,8 @@ class AnsibleGuideIT {
             hosts.type(
                     Layout.ALPHA,
                     """
-                    echo between-us | understudy aaa clients add 10.77.0.0/24
-                    echo right | understudy aaa users add alice
+                    echo between-us | understudy radius clients add 10.77.0.0/24
+                    echo right | understudy radius users add alice
                     """);
             GuidePair.on(hosts)
                     .awaitOutput(

@@ -67,7 +67,7 @@ class ChangesIT {
                         seen(cluster, Layout.ALPHA, BELL).stream()
                                 .allMatch(i -> i.waiting().isEmpty()));
 
-        assertSays(before.toString(), done(cluster, "apply", "--previous"));
+        assertSays(before.toString(), done(cluster, "config", "apply", "--previous"));
         done(cluster, "service", "restart", BELL, BELL);
         assertTrue(runs(before) && !runs(after), "the former command is not back");
     }
@@ -152,13 +152,13 @@ class ChangesIT {
                 Files.writeString(
                         cluster.layout().directory().resolve("older.yaml"),
                         done(cluster, "config", "show"));
-        assertSays("No changes", done(cluster, "apply", "-f", older.toString()));
+        assertSays("No changes", done(cluster, "config", "apply", "-f", older.toString()));
 
-        done(cluster, "enable", "devices", "--instance", Layout.INSTANCE, "--yes");
+        done(cluster, "service", "enable", "devices", "--instance", Layout.INSTANCE, "--yes");
         String enabled = done(cluster, "config", "show");
         assertSays(
                 "understudy service disable devices",
-                done(cluster, "apply", "-f", older.toString()));
+                done(cluster, "config", "apply", "-f", older.toString()));
         assertEquals(enabled, done(cluster, "config", "show"));
 
         Path sound = sound(cluster, "before");
@@ -180,7 +180,7 @@ class ChangesIT {
         assertSays("Nothing to roll back", done(cluster, "config", "rollback", version));
         assertEquals(enabled, done(cluster, "config", "show"));
 
-        done(cluster, "disable", "devices", "--yes");
+        done(cluster, "service", "disable", "devices", "--yes");
         assertSays("no longer be backed up", done(cluster, "config", "rollback", version));
         assertEquals(Files.readString(older), done(cluster, "config", "show"));
     }
@@ -189,7 +189,7 @@ class ChangesIT {
         Supplier<String> audit =
                 () -> {
                     try {
-                        return done(cluster, "audit");
+                        return done(cluster, "access", "audit");
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -295,7 +295,7 @@ class ChangesIT {
                                 restarts: 0
                         """
                                 .formatted(sound));
-        return done(cluster, "apply", "-f", file.toString());
+        return done(cluster, "config", "apply", "-f", file.toString());
     }
 
     private static void awaitRunning(Cluster cluster, Path sound) {

@@ -128,7 +128,8 @@ class ColdCopyIT {
 
     private void aStopWithHandOverCopiesFirst() throws Exception {
         backUp(BETA);
-        Command replaced = understudy("restore", "run", instance, "--replace-own", "--yes");
+        Command replaced =
+                understudy("backup", "standby", "restore", instance, "--replace-own", "--yes");
         assertEquals(0, replaced.status(), replaced.output());
         write(BETA);
         long written = rows(BETA);

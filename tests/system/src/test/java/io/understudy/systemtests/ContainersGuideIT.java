@@ -107,19 +107,22 @@ class ContainersGuideIT {
         pair.follow("operate/containers.md", "Example: a web site", typist);
         assertEquals("Hello", hosts.type(CLIENT, get));
         assertContains(
-                "stopped in order", hosts.type(BETA, "understudy log site web --node alpha"));
+                "stopped in order",
+                hosts.type(BETA, "understudy service log site web --node alpha"));
         assertEquals("", engines.run(ALPHA, "ps --quiet"));
 
         pair.follow("operate/containers.md", "Update the image", typist);
-        pair.awaitOutput(ALPHA, "understudy log site web", "version 2 on beta");
+        pair.awaitOutput(ALPHA, "understudy service log site web", "version 2 on beta");
         pair.awaitOutput(BETA, "understudy status --services", "CPU [0-9.]+ %, memory [0-9.]+ .iB");
-        pair.awaitOutput(ALPHA, "understudy audit --json", "Pulled the image of web of site");
+        pair.awaitOutput(
+                ALPHA, "understudy access audit --json", "Pulled the image of web of site");
         awaitActive(BETA);
     }
 
     private void aMissingImageIsRefusedAndMakesTheStandbyUnready() {
         engines.run(ALPHA, "rmi " + IMAGE + ":2");
-        assertRefused("apply -f site.yaml", "on alpha: the image " + IMAGE + ":2 is missing");
+        assertRefused(
+                "config apply -f site.yaml", "on alpha: the image " + IMAGE + ":2 is missing");
         pair.awaitOutput(BETA, ALARMS, "CONTAINER_NOT_READY");
         pair.awaitOutput(BETA, "understudy status", "container:host");
         assertRefused("switchover site --wait 30s", "Nothing was stopped");
@@ -134,26 +137,26 @@ class ContainersGuideIT {
     private void aDifferentImageIsRefusedAndRaisesAnAlarm() {
         engines.publish("2", "2.1");
         engines.run(ALPHA, "pull " + IMAGE + ":2");
-        assertRefused("apply -f site.yaml", "has the ID");
+        assertRefused("config apply -f site.yaml", "has the ID");
         pair.awaitOutput(BETA, ALARMS, "CONTAINER_IMAGE_DIFFERS");
 
         hosts.type(ALPHA, "understudy service pull site web");
         pair.awaitOutput(ALPHA, ALARMS, "CONTAINER_IMAGE_PENDING");
         hosts.type(ALPHA, "understudy service restart site web --node beta");
-        pair.awaitOutput(ALPHA, "understudy log site web", "version 2.1 on beta");
+        pair.awaitOutput(ALPHA, "understudy service log site web", "version 2.1 on beta");
         awaitNoAlarm();
     }
 
     private void aRestartPolicyIsRefusedAndRaisesAnAlarm() {
         hosts.type(ALPHA, "(cat site.yaml; echo '        options: [--restart=always]') > bad.yaml");
-        assertRefused("apply -f bad.yaml", "a restart policy would start the container");
+        assertRefused("config apply -f bad.yaml", "a restart policy would start the container");
 
         engines.run(
                 BETA,
                 "create --name former --restart always --network host -v /srv/site/html:/data "
                         + IMAGE
                         + ":1");
-        assertRefused("apply -f site.yaml", "on beta: the container former");
+        assertRefused("config apply -f site.yaml", "on beta: the container former");
         pair.awaitOutput(ALPHA, ALARMS, "CONTAINER_STARTS_AT_BOOT");
         engines.run(BETA, "rm --force former");
         awaitNoAlarm();
@@ -161,7 +164,7 @@ class ContainersGuideIT {
 
     private void theEngineCannotRestartItAndAPauseIsNoticed() {
         String name = "understudy.beta.site.web";
-        hosts.type(BETA, "understudy hold site --for 10m --reason test");
+        hosts.type(BETA, "understudy instance maintenance on site --for 10m --reason test");
         engines.run(BETA, "pause " + name);
         pair.awaitOutput(BETA, GuidePair.curl(BETA, "cluster"), "container is paused");
         engines.run(BETA, "unpause " + name);
@@ -170,7 +173,8 @@ class ContainersGuideIT {
             assertNotEquals(0, hosts.at(CLIENT).type(get).status());
         }
         hosts.type(
-                BETA, "understudy service restart site web --node beta; understudy release site");
+                BETA,
+                "understudy service restart site web --node beta; understudy instance maintenance off site");
         awaitActive(BETA);
     }
 
@@ -211,7 +215,7 @@ class ContainersGuideIT {
         hosts.type(ALPHA, ALL_KEYS);
         assertContains(
                 "not replicated: /var/ticks.",
-                flat(hosts.type(ALPHA, "understudy apply -f site.yaml --yes")));
+                flat(hosts.type(ALPHA, "understudy config apply -f site.yaml --yes")));
         instance = "app";
         get = get.replace("0.100:", "0.101:");
         awaitActive(ALPHA);

@@ -128,7 +128,7 @@ class DemoIT {
     void twoServersSurviveKillsOfEitherNodeAndWithoutTheShareNeedAnOperator() throws Exception {
         start("demo", "--two-servers", "--headless");
         String tickets = demo.await("curl -d hello (\\S+)");
-        output(command(Layout.ALPHA, "people", "add", "ann", "operator"), PASSWORD + "\n");
+        output(command(Layout.ALPHA, "access", "users", "add", "ann", "operator"), PASSWORD + "\n");
         for (String active : Layout.NODES) {
             String standby = Layout.NODES.get(1 - Layout.NODES.indexOf(active));
             curl("-d", "row", tickets);
@@ -159,7 +159,7 @@ class DemoIT {
         String count = curl(tickets);
         assertTrue(count.matches("(?s)\\D*2\\b.*"), count);
         awaitOutput("declared alpha off", Layout.BETA, "events");
-        awaitOutput("--peer-is-off", Layout.BETA, "audit", "--json");
+        awaitOutput("--peer-is-off", Layout.BETA, "access", "audit", "--json");
         demo.stopAndCheck();
     }
 

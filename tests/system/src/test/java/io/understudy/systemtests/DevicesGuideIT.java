@@ -55,6 +55,6 @@ class DevicesGuideIT {
                         "MIBS= snmpwalk -v2c -c wr1te -Ox 127.0.0.1 " + TRAP_TARGETS);
         assertTrue(targets.contains("0A 4D 00 01 00 A2"), targets);
         assertTrue(targets.contains("0A 4D 00 02 00 A2"), targets);
-        hosts.type(Layout.ALPHA, "understudy disable devices --yes");
+        hosts.type(Layout.ALPHA, "understudy service disable devices --yes");
     }
 }

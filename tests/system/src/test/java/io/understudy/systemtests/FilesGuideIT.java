@@ -26,7 +26,7 @@ class FilesGuideIT {
             """
             understudy config show > nginx.yaml
             sed -i 's|^\\( *\\)- path: "/var/www"|\\1- {path: /var/www, max-lag: 10s}\\n\\1- path: uploads|' nginx.yaml
-            understudy apply -f nginx.yaml
+            understudy config apply -f nginx.yaml
             """;
 
     private GuidePair pair;
@@ -62,7 +62,7 @@ class FilesGuideIT {
                 systemctl daemon-reload
                 """);
         pair.awaitOutput(BETA, STATUS, "alpha can take over");
-        hosts.type(BETA, "understudy fallback web --wait 60s");
+        hosts.type(BETA, "understudy failback web --wait 60s");
         assertEquals("last", hosts.type(CLIENT, GET + "last.txt"));
         hosts.type(BETA, "rm -r /etc/systemd/system/nginx.service.d; systemctl daemon-reload");
         pair.awaitReady("web");
@@ -73,7 +73,7 @@ class FilesGuideIT {
         hosts.type(ALPHA, CHANGE);
         pair.awaitOutput(
                 ALPHA, "echo 1 > /var/lib/understudy/uploads/f && echo written", "written");
-        hosts.type(BETA, "understudy files sync web");
+        hosts.type(BETA, "understudy instance sync-files web");
         assertEquals("1", hosts.type(BETA, "cat /var/lib/understudy/uploads/f"));
         assertEquals(nginx, hosts.at(ALPHA).property("nginx", "MainPID"));
         pair.awaitReady("web");
@@ -86,10 +86,10 @@ class FilesGuideIT {
                 """
                 cd /var/www; head -c 5M /dev/urandom > app.log; setfacl -m u:www-data:rw app.log
                 systemd-run --unit=appender sh -c 'while sleep 0.05; do date >> /var/www/app.log; done'
-                understudy files sync web --wait 60s
-                understudy files sync web --wait 60s
+                understudy instance sync-files web --wait 60s
+                understudy instance sync-files web --wait 60s
                 systemctl stop appender
-                understudy files sync web --wait 60s
+                understudy instance sync-files web --wait 60s
                 """);
         String describe = "cd /var/www; sha256sum app.log; getfacl app.log";
         assertEquals(hosts.type(ALPHA, describe), hosts.type(BETA, describe));
@@ -101,7 +101,8 @@ class FilesGuideIT {
         pair.awaitOutput(ALPHA, STATUS, "is not in sync.*/var/www is missing its marker");
         Command refused = hosts.at(ALPHA).type("understudy switchover web --wait 30s");
         assertEquals(1, refused.status(), refused.output());
-        assertEquals(4, hosts.at(ALPHA).type("understudy files sync web --wait 1s").status());
+        assertEquals(
+                4, hosts.at(ALPHA).type("understudy instance sync-files web --wait 1s").status());
         hosts.type(BETA, "mv /var/marker /var/www/.understudy");
         pair.awaitReady("web");
     }
@@ -111,7 +112,7 @@ class FilesGuideIT {
                 ALPHA,
                 """
                 echo synced > /var/www/html/synced.txt
-                understudy files sync web
+                understudy instance sync-files web
                 systemctl kill --signal=KILL understudy-node
                 systemctl stop understudy-node
                 echo unsent > /var/www/html/synced.txt
@@ -124,6 +125,6 @@ class FilesGuideIT {
         assertEquals("unsent", hosts.type(ALPHA, "cat /var/www/.understudy/set-aside/*/html/*"));
         String events = hosts.type(BETA, "understudy events");
         assertTrue(events.contains("/var/www/.understudy/set-aside/"), events);
-        hosts.type(BETA, "understudy fallback web --wait 60s");
+        hosts.type(BETA, "understudy failback web --wait 60s");
     }
 }

@@ -59,7 +59,7 @@ class FireDrillIT {
                 databases:
                   - { name: licences, engine: postgresql, protection: synchronous, port: 5440 }
             END
-            understudy apply -f campus.yaml
+            understudy config apply -f campus.yaml
             """;
 
     /** What survives the fire: the archive, and what clients and products have. */
@@ -86,7 +86,7 @@ class FireDrillIT {
         hosts.type(ALPHA, SERVICES);
         pair.awaitService("licences/address");
         awaitProtected(hosts, "licences");
-        hosts.type(ALPHA, "understudy enable radius --address 10.77.0.100/24 --yes");
+        hosts.type(ALPHA, "understudy service enable radius --address 10.77.0.100/24 --yes");
         pair.awaitService("aaa/users");
         pair.request(
                 ALPHA,
@@ -96,13 +96,14 @@ class FireDrillIT {
         pair.request(
                 BETA, "POST", "aaa/users", "{\"name\": \"alice\", \"password\": \"her password\"}");
         hosts.type(
-                ALPHA, "echo 'the old password of Ann' | understudy people add ann administrator");
+                ALPHA,
+                "echo 'the old password of Ann' | understudy access users add ann administrator");
         String token =
                 new JsonMapper()
                         .readTree(
                                 hosts.type(
                                         ALPHA,
-                                        "understudy people token add monitor administrator --json"))
+                                        "understudy access tokens add monitor administrator --json"))
                         .path("token")
                         .asText();
         Files.writeString(offSite.resolve("api-token"), token);
@@ -142,25 +143,25 @@ class FireDrillIT {
         assertContains("There is no cluster backup", hosts.type(BETA, "understudy status"));
         hosts.type(ALPHA, "echo '" + PASSPHRASE + "' > passphrase");
         hosts.type(ALPHA, "understudy db shell radius -c 'CREATE UNLOGGED TABLE cache (id int)'");
-        String created = hosts.type(ALPHA, "understudy cluster-backup create" + ARCHIVE);
+        String created = hosts.type(ALPHA, "understudy backup create" + ARCHIVE);
         hosts.type(ALPHA, "understudy db shell radius -c 'DROP TABLE cache'");
         assertContains("licences/licences", created);
         assertContains("radius.public.cache", created);
         assertFalse(created.matches("(?s)(.*Not included){2}.*"), created);
-        awaitOutput(hosts, BETA, "understudy cluster-backup list", "last cluster backup is from");
+        awaitOutput(hosts, BETA, "understudy backup list", "last cluster backup is from");
         carryOff(hosts, ALPHA, "site.backup");
 
         String elsewhere = " --directory /root/etc --data /var/lib/elsewhere";
-        assertRefused(hosts, ALPHA, "restore" + ARCHIVE, "already belongs to a cluster");
-        assertRefused(hosts, ALPHA, "restore" + ARCHIVE + elsewhere, "is still running");
-        hosts.type(ALPHA, "understudy cluster-backup export" + ARCHIVE + " radius -o radius.sql");
+        assertRefused(hosts, ALPHA, "restore-cluster" + ARCHIVE, "already belongs to a cluster");
+        assertRefused(hosts, ALPHA, "restore-cluster" + ARCHIVE + elsewhere, "is still running");
+        hosts.type(ALPHA, "understudy backup export" + ARCHIVE + " radius -o radius.sql");
         hosts.type(ALPHA, "grep -q alice radius.sql; ! ls /var/tmp | grep understudy-restored");
         String opened =
                 hosts.type(
                         ALPHA,
                         """
                         mkdir -m 755 '/var/tmp/copies (old)'
-                        understudy cluster-backup restore-database%s radius --port 5555 --work-directory '/var/tmp/copies (old)' > opened 2>&1 &
+                        understudy backup open%s radius --port 5555 --work-directory '/var/tmp/copies (old)' > opened 2>&1 &
                         until grep -q psql opened; do kill -0 $!; sleep 1; done
                         eval "$(grep psql opened) -Atc 'SELECT username FROM radcheck'"
                         kill $!; wait $! || true
@@ -199,10 +200,10 @@ class FireDrillIT {
         hosts.type(BETA, "cp " + offSite + "/site.backup .");
         // As Notepad saves it.
         hosts.type(BETA, "printf '\\357\\273\\277%s\\r\\n' '" + PASSPHRASE + "' > passphrase");
-        assertRefused(hosts, BETA, "restore" + ARCHIVE, "--map OLD=NEW");
+        assertRefused(hosts, BETA, "restore-cluster" + ARCHIVE, "--map OLD=NEW");
 
         CompletableFuture<Void> restoring =
-                hosts.beginSetup(BETA, "understudy cluster-backup restore" + ARCHIVE + map);
+                hosts.beginSetup(BETA, "understudy backup restore-cluster" + ARCHIVE + map);
         awaitOutput(hosts, BETA, "cat shown", "understudy join|understudy: ");
         String code = hosts.awaitCode(BETA);
         hosts.type(ALPHA, "understudy join " + code);
@@ -301,7 +302,7 @@ class FireDrillIT {
     }
 
     private static void assertRefused(BareHosts hosts, String host, String command, String cause) {
-        Command refused = hosts.at(host).type("understudy cluster-backup " + command);
+        Command refused = hosts.at(host).type("understudy backup " + command);
         assertEquals(1, refused.status(), refused.output());
         assertContains(cause, refused.output());
     }

@@ -78,7 +78,9 @@ class HostShutdownIT {
                 .add("echo hook >>/var/stops");
         hosts.type(
                 ALPHA,
-                "cat > group.yaml <<'END'\n" + group + "\nEND\nunderstudy apply -f group.yaml");
+                "cat > group.yaml <<'END'\n"
+                        + group
+                        + "\nEND\nunderstudy config apply -f group.yaml");
     }
 
     @BeforeEach

@@ -32,7 +32,7 @@ class LicencesGuideIT {
                         "POST",
                         "licences/accounts/" + account + "/tokens",
                         "{\"days\": 1, \"most\": 1}");
-        String authority = hosts.type(Layout.ALPHA, "understudy services authority licences");
+        String authority = hosts.type(Layout.ALPHA, "understudy service ca licences");
         hosts.type(
                 BareHosts.CLIENT,
                 "echo '%s' > token.txt; echo '%s' > authority.pem"
@@ -53,7 +53,7 @@ class LicencesGuideIT {
                         BareHosts.CLIENT,
                         "curl -sS --cacert authority.pem https://10.77.0.100:8444/v1/activations/beta/NMS");
         assertTrue(standby.contains("\"quantity\":200"), standby);
-        hosts.type(Layout.ALPHA, "understudy disable licences --yes");
+        hosts.type(Layout.ALPHA, "understudy service disable licences --yes");
     }
 
     private static List<String> reportedUse(GuidePair pair) throws Exception {

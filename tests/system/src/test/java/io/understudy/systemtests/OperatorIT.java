@@ -149,35 +149,6 @@ class OperatorIT {
         cluster.bringHome();
     }
 
-    /** Scripts of version 0.1 have these commands. */
-    @Test
-    @Order(4)
-    @Tag("full")
-    void standInAndStoreResetSayThatNothingIsToBeDone(Cluster cluster) throws IOException {
-        cluster.awaitNormal();
-        long epoch = cluster.instance(Layout.ALPHA).orElseThrow().epoch();
-        Layout layout = cluster.layout();
-        for (List<String> words :
-                List.of(
-                        List.of("stand-in", "--config", layout.nodeFile(Layout.BETA).toString()),
-                        List.of(
-                                "store",
-                                "reset",
-                                "--yes",
-                                "--url",
-                                layout.url(Layout.BETA),
-                                "--token-file",
-                                layout.token(Layout.BETA).toString()))) {
-            Command command = Command.run(cluster.distribution(), LIMIT, words);
-            assertEquals(0, command.status(), command::output);
-            String note =
-                    words.contains("stand-in") ? "No stand-in is needed" : "No reset is needed";
-            assertTrue(command.output().contains(note), command::output);
-        }
-        cluster.awaitNormal();
-        assertEquals(epoch, cluster.instance(Layout.ALPHA).orElseThrow().epoch());
-    }
-
     /** Only needed where the test before did not leave it so. */
     private static void restartToHandOver(Member alpha, Cluster cluster) {
         if (alpha.handsOver()) {

@@ -66,7 +66,7 @@ class PointInTimeIT extends AdoptedPair {
                       verify: [sh, /usr/local/bin/sqlite-standby, verify]
                 copies: { schedule: "03:00" }
             END
-            understudy apply -f campus.yaml
+            understudy config apply -f campus.yaml
             """;
 
     /** Each runs the SQL that follows it on the active node. */
@@ -134,7 +134,7 @@ class PointInTimeIT extends AdoptedPair {
         Command refused =
                 hosts.at(ALPHA)
                         .type(
-                                "sed s/the-secret/a-wrong/ rclone.conf > wrong.conf; understudy cluster-backup schedule 02:30 --passphrase-file passphrase --off-site vault:backups/campus --rclone-config wrong.conf");
+                                "sed s/the-secret/a-wrong/ rclone.conf > wrong.conf; understudy backup schedule 02:30 --passphrase-file passphrase --off-site vault:backups/campus --rclone-config wrong.conf");
         assertTrue(
                 refused.status() == 1
                         && refused.output().matches("(?s).*(SignatureDoesNotMatch|403).*"),
@@ -146,10 +146,9 @@ class PointInTimeIT extends AdoptedPair {
     private void recoverWithoutTheTarget() {
         String time = "'" + hosts.type(ALPHA, "date '+%F %T'") + "'";
         // This saves the log up to now.
-        hosts.type(ALPHA, "understudy cluster-backup recover bundled");
+        hosts.type(ALPHA, "understudy backup restore bundled");
         hosts.type(ALPHA, "ip route add unreachable 10.77.0.4/32");
-        String copy =
-                hosts.type(ALPHA, "understudy cluster-backup recover bundled --to-time " + time);
+        String copy = hosts.type(ALPHA, "understudy backup restore bundled --to-time " + time);
         hosts.type(ALPHA, "ip route del unreachable 10.77.0.4/32");
         assertEquals(
                 "100 up to 100", hosts.type(ALPHA, connection(copy) + " -XAtc \"" + ROWS + '"'));
@@ -261,14 +260,13 @@ class PointInTimeIT extends AdoptedPair {
     }
 
     private void undoOnTheRunningPair(String time) throws IOException {
-        assertRefused("recover mariadb --to-time '01/05/2026 09:41'", "is ambiguous");
+        assertRefused("restore mariadb --to-time '01/05/2026 09:41'", "is ambiguous");
 
-        String bundled =
-                hosts.type(ALPHA, "understudy cluster-backup recover bundled --to-time " + time);
-        assertRefused("recover bundled --to-time 2026-01-05T09:41:00Z", "is outside the times");
+        String bundled = hosts.type(ALPHA, "understudy backup restore bundled --to-time " + time);
+        assertRefused("restore bundled --to-time 2026-01-05T09:41:00Z", "is outside the times");
         assertEquals(
                 "300 up to 300", hosts.type(BETA, connection(bundled) + " -XAtc \"" + ROWS + '"'));
-        hosts.type(ALPHA, "understudy cluster-backup discard bundled");
+        hosts.type(ALPHA, "understudy backup discard bundled");
         pair.follow(BACK_UP, "Restore drill");
         pair.follow(
                 PAGE,
@@ -287,7 +285,7 @@ class PointInTimeIT extends AdoptedPair {
     }
 
     private void assertRefused(String command, String cause) {
-        Command refused = hosts.at(ALPHA).type("understudy cluster-backup " + command);
+        Command refused = hosts.at(ALPHA).type("understudy backup " + command);
         assertTrue(refused.status() == 1 && refused.output().contains(cause), refused.output());
     }
 

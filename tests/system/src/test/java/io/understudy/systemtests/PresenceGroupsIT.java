@@ -89,21 +89,22 @@ class PresenceGroupsIT {
         shape.start("alpha", "beta", "gamma", "delta");
         until("all nodes are heard", () -> heardBy("beta") == 4);
         shape.apply("beta", FIRST_GROUP + TIMERS);
-        command("beta", "enable presence --yes --set presence.domain=" + ChatSite.DOMAIN);
+        command("beta", "service enable presence --yes --set presence.domain=" + ChatSite.DOMAIN);
         assertRefused(
-                "already runs presence", "enable presence --group branch --nodes gamma,beta --yes");
+                "already runs presence",
+                "service enable presence --group branch --nodes gamma,beta --yes");
         // The new group has the default timers, so its start is awaited only after the next step.
-        run("beta", "enable presence --group branch --nodes gamma,delta --yes --wait 1s");
+        run("beta", "service enable presence --group branch --nodes gamma,delta --yes --wait 1s");
         // The file omits the enabled services, which are kept.
         shape.apply("beta", FURTHER_GROUP + TIMERS);
         assertTrue(
-                command("delta", "enable presence --group branch --yes --json")
+                command("delta", "service enable presence --group branch --yes --json")
                         .matches("(?s).*\"changed\" ?: ?false.*"));
-        Files.writeString(site.authority(), command("delta", "services authority presence"));
+        Files.writeString(site.authority(), command("delta", "service ca presence"));
         assertEquals(FIRST_HOME, addUser("ann"));
         assertEquals(FURTHER_HOME, addUser("cy"));
-        assertRefused("Run the command on gamma", "users drain gamma");
-        String upgrade = command("delta", "users upgrade");
+        assertRefused("Run the command on gamma", "chat drain gamma");
+        String upgrade = command("delta", "chat upgrade");
         assertTrue(upgrade.contains("To upgrade group campus, run this command on alpha"), upgrade);
     }
 
@@ -131,7 +132,7 @@ class PresenceGroupsIT {
 
             shape.start("alpha", "gamma");
             shape.awaitWhole("beta", FIRST_HOME);
-            command("beta", "enable presence --group branch --yes");
+            command("beta", "service enable presence --group branch --yes");
             until("cy has an inactive session again", () -> cy.after("inactive").size() == 2);
             withoutHighAvailability();
             exchange(ann, cy, "four");
@@ -141,28 +142,28 @@ class PresenceGroupsIT {
     }
 
     private void withoutHighAvailability() throws Exception {
-        assertRefused("campus, branch", "users ha off");
-        command("beta", "users ha off branch");
+        assertRefused("campus, branch", "chat ha off");
+        command("beta", "chat ha off branch");
         assertTrue(command("gamma", "status").contains("understudy chat ha on branch"));
         PartServices.await(
                 shape.node("beta"),
                 "presence",
                 Shape.SETTLE,
                 state -> state.findValuesAsText("inactive").stream().allMatch("0"::equals));
-        assertTrue(command("gamma", "users").contains("Group branch: high availability is off"));
+        assertTrue(command("gamma", "chat").contains("Group branch: high availability is off"));
 
         shape.kill("delta");
         Await.pass(NO_FAILOVER);
         assertFalse("gamma".equals(shape.instance("gamma", FURTHER_HOME).orElseThrow().holder()));
 
-        command("beta", "users ha on branch");
+        command("beta", "chat ha on branch");
         shape.awaitServing("gamma", FURTHER_HOME);
         assertFalse(command("gamma", "status").contains("High availability is off"));
     }
 
     private void disable() throws Exception {
-        assertRefused("has the database", "disable presence --group campus --yes");
-        command("beta", "disable presence --group branch --yes");
+        assertRefused("has the database", "service disable presence --group campus --yes");
+        command("beta", "service disable presence --group branch --yes");
         PartServices.await(
                 shape.node("beta"),
                 "presence/users",
@@ -171,12 +172,12 @@ class PresenceGroupsIT {
 
         shape.start("delta");
         until("all nodes are heard", () -> heardBy("beta") == 4);
-        command("beta", "enable presence --group branch --yes");
+        command("beta", "service enable presence --group branch --yes");
         until(
                 "cy is at home again",
-                () -> command("gamma", "users list cy").contains(FURTHER_HOME));
+                () -> command("gamma", "chat users list cy").contains(FURTHER_HOME));
 
-        command("beta", "disable presence --yes");
+        command("beta", "service disable presence --yes");
         assertEquals(
                 List.of(),
                 Host.processesOf(shape.directory()).values().stream()

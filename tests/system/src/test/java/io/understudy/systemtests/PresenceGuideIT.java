@@ -38,20 +38,20 @@ class PresenceGuideIT {
                 "printf '%s\\n' '" + ChatSite.PASSWORD + "' > password; exec < password\n";
         new Refusals(hosts)
                 .expect(
-                        "understudy enable presence --address 10.77.0.101/24 --yes",
+                        "understudy service enable presence --address 10.77.0.101/24 --yes",
                         "presence.domain is missing");
         pair.follow(
                 "services/chat.md",
                 "Set up",
                 (host, lines) ->
                         hosts.type(host, lines.contains("users add ") ? password + lines : lines));
-        hosts.type(Layout.ALPHA, password + "understudy users add day-shift");
+        hosts.type(Layout.ALPHA, password + "understudy chat users add day-shift");
         Files.writeString(
                 directory.resolve("authority.pem"), hosts.type(Layout.ALPHA, "cat chat-ca.pem"));
         ChatSite site = new ChatSite(directory);
         hosts.lab().asClient(() -> chat(site));
         assertCutLinkIsReported(pair);
-        hosts.type(Layout.ALPHA, "understudy disable presence --yes");
+        hosts.type(Layout.ALPHA, "understudy service disable presence --yes");
     }
 
     /** The firewall rules are those of beta's own network namespace. */

@@ -363,9 +363,9 @@ class PresenceIT {
                                 .sessions()
                                 .users()
                                 .equals(Map.of(FIRST, 3, SECOND, 1)));
-        assertTrue(command("users").contains("failed over from alpha to beta"));
-        assertTrue(command("users", "dual", "off").contains("dual registration is off"));
-        command("users", "dual", "on");
+        assertTrue(command("chat").contains("failed over from alpha to beta"));
+        assertTrue(command("chat", "dual", "off").contains("dual registration is off"));
+        command("chat", "dual", "on");
         cluster.member(ALPHA).start();
         cluster.awaitWhole(BETA);
         await(
@@ -384,7 +384,7 @@ class PresenceIT {
                         Files.readString(cluster.layout().databasePassword(BETA)).strip())) {
             assertFalse(log.contains(secret), "the log has a message or the database's password");
         }
-        chat.through("the fallback", () -> command("fallback", FIRST));
+        chat.through("the fallback", () -> command("failback", FIRST));
         await(
                 ALPHA,
                 state ->
@@ -414,7 +414,7 @@ class PresenceIT {
                                                                 .get("JsmSessionsClientInactive")))
                                 .toList()
                                 .equals(List.of(List.of(203, 200), List.of(201, 200))));
-        System.out.println(command("users"));
+        System.out.println(command("chat"));
         until(
                 "the counters are among the metrics",
                 () ->
@@ -425,19 +425,19 @@ class PresenceIT {
                                         line ->
                                                 line.matches(
                                                         "understudy_presence_sessions.*\"JsmSessionsClientInactive\".* 200.0")));
-        chat.through("the upgrade", () -> System.out.println(command("users", "upgrade")));
+        chat.through("the upgrade", () -> System.out.println(command("chat", "upgrade")));
         assertEquals(
                 List.of(ALPHA, BETA),
                 Files.readAllLines(cluster.layout().directory().resolve("upgraded")));
         awaitAtHome();
         Await.until("all are served", LIMIT, crowd::toString, () -> crowd.served() == 400);
-        command("users", "dual", "off");
+        command("chat", "dual", "off");
         await(
                 ALPHA,
                 state ->
                         state.servers().stream()
                                 .allMatch(one -> one.report().sessions().inactive() == 0));
-        command("users", "dual", "on");
+        command("chat", "dual", "on");
     }
 
     private ScriptedClient member(String name, String mode) throws Exception {
@@ -488,7 +488,7 @@ class PresenceIT {
                 state ->
                         state.servers().stream()
                                 .allMatch(one -> one.works() && one.report().linked()));
-        command("fallback", FIRST);
+        command("failback", FIRST);
         until("the single one has moved", () -> single.after("online").size() > 2);
         lines.cancel(false);
         writing.submit(() -> null).get();
@@ -513,7 +513,7 @@ class PresenceIT {
         assertTrue(tried.contains(cluster.layout().address(BETA)), tried::toString);
 
         dual.endInput();
-        command("users", "remove", "single");
+        command("chat", "users", "remove", "single");
         until("the dual one has logged out", () -> dual.after("ended").equals(List.of("stopped")));
         until(
                 "the single one is refused",
@@ -596,7 +596,7 @@ class PresenceIT {
         SmackUser first = smack("first", FIRST);
         SmackUser second = smack("second", SECOND);
         String from = Layout.other(to);
-        command("users", "drain", to);
+        command("chat", "drain", to);
         cluster.awaitWhole(from);
         breakServers(to);
         assertEquals(202, cluster.node(from).act(SECOND, "switchover").status());
@@ -614,7 +614,7 @@ class PresenceIT {
                                         .map(ClusterView.NodeState::state)
                                         .allMatch("RUNNING_IN_FAILED_MODE"::equals));
         until("the first home is active", () -> instance(FIRST).active() != null);
-        System.out.println(command("users"));
+        System.out.println(command("chat"));
         mend();
         until(
                 "they are heard again",
@@ -644,8 +644,8 @@ class PresenceIT {
                                 .flatMap(one -> one.report().serves().stream())
                                 .toList()
                                 .containsAll(List.of(FIRST, SECOND)));
-        command("users", "undrain", ALPHA);
-        command("users", "undrain", BETA);
+        command("chat", "undrain", ALPHA);
+        command("chat", "undrain", BETA);
     }
 
     @ParameterizedTest(name = "{0} registration")
@@ -664,7 +664,7 @@ class PresenceIT {
                 CROWD_LIMIT,
                 crowd::toString,
                 () -> crowd.inactive() == (mode.equals("dual") ? users : 0));
-        System.out.println(command("users"));
+        System.out.println(command("chat"));
         measure(
                 mode + ": kill -9",
                 crowd,

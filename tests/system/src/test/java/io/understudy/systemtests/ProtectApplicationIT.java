@@ -64,7 +64,7 @@ class ProtectApplicationIT extends AdoptedPair {
     }
 
     private Newcomer openConsole() throws IOException {
-        String shown = hosts.type(BETA, "understudy people link");
+        String shown = hosts.type(BETA, "understudy access users link");
         Matcher link = LINK.matcher(shown);
         assertTrue(link.find(), shown);
         return Newcomer.at(

@@ -128,7 +128,7 @@ final class QuickStart implements AutoCloseable {
         CompletableFuture<Void> added =
                 hosts.beginSetup(
                         Layout.ALPHA,
-                        "understudy witness add witness@" + Wires.address(Layout.WITNESS));
+                        "understudy cluster witness add witness@" + Wires.address(Layout.WITNESS));
         pair.awaitOutput(Layout.ALPHA, "cat shown", "understudy join ");
         hosts.type(Layout.WITNESS, hosts.type(Layout.ALPHA, "grep -o 'understudy join .*' shown"));
         added.join();

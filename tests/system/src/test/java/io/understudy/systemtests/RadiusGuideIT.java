@@ -28,8 +28,9 @@ class RadiusGuideIT {
             END
             eapol_test -c peap.conf -a 10.77.0.100 -s 'its secret' -t 5 | tail -n 1""";
 
-    private static final String ENABLE = "understudy enable radius --address 10.77.0.100/24 --yes";
-    private static final String SETTINGS = "understudy services settings radius ";
+    private static final String ENABLE =
+            "understudy service enable radius --address 10.77.0.100/24 --yes";
+    private static final String SETTINGS = "understudy service settings radius ";
     private static final String OCCUPY =
             """
             systemd-run --unit occupant --service-type exec python3 -c "
@@ -69,8 +70,8 @@ class RadiusGuideIT {
         pair.awaitOutput(BareHosts.CLIENT, PEAP, "^SUCCESS$");
 
         pair.awaitOutput(Layout.ALPHA, "understudy status", "alpha is in sync");
-        hosts.type(Layout.ALPHA, "understudy fallback radius --wait 60s");
-        hosts.type(Layout.ALPHA, "understudy disable radius --yes");
+        hosts.type(Layout.ALPHA, "understudy failback radius --wait 60s");
+        hosts.type(Layout.ALPHA, "understudy service disable radius --yes");
         assertEquals("", hosts.type(Layout.BETA, "ss -Hlun sport 1812").strip());
     }
 }

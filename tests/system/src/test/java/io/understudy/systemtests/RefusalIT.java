@@ -92,6 +92,7 @@ class RefusalIT {
                         running.distribution(),
                         LIMIT,
                         List.of(
+                                "config",
                                 "apply",
                                 "-f",
                                 file.toString(),

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code understudy rehearse} by the manual on booted hosts, beside an independent writer. */
+/**
+ * {@code understudy instance rehearse} by the manual on booted hosts, beside an independent writer.
+ */
 @Tag("system")
 @Tag("slow")
 @Order(300)
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RehearsalGuideIT {
 
     private static final String PAGE = "operate/rehearsal.md";
-    private static final String RUN = "understudy rehearse run radius --yes ";
+    private static final String RUN = "understudy instance rehearse run radius --yes ";
 
     private BareHosts hosts;
     private QuickStart site;
@@ -44,7 +46,10 @@ class RehearsalGuideIT {
     void alphaServesAndNoTableIsLeft() {
         assertEquals(ALPHA, site.awaitRedundancy());
         site.pair()
-                .awaitOutput(ALPHA, "understudy rehearse run radius --dry-run", "can be rehearsed");
+                .awaitOutput(
+                        ALPHA,
+                        "understudy instance rehearse run radius --dry-run",
+                        "can be rehearsed");
         assertFalse(
                 hosts.type(ALPHA, "understudy db shell radius -c 'SELECT tablename FROM pg_tables'")
                         .contains("rehearsal"));
@@ -52,7 +57,7 @@ class RehearsalGuideIT {
 
     private JsonNode newest() throws IOException {
         return new JsonMapper()
-                .readTree(hosts.type(BETA, "understudy rehearse report radius --json"));
+                .readTree(hosts.type(BETA, "understudy instance rehearse report radius --json"));
     }
 
     @Test
@@ -102,25 +107,26 @@ class RehearsalGuideIT {
         hosts.type(ALPHA, RUN + "--stay 1h > rehearsing 2>&1 &");
         site.pair().awaitOutput(ALPHA, "cat rehearsing", "Testing the services on beta");
         assertTrue(hosts.at(BETA).type(RUN).output().contains("A rehearsal of radius is running"));
-        hosts.type(BETA, "understudy rehearse cancel radius");
+        hosts.type(BETA, "understudy instance rehearse cancel radius");
         site.pair().awaitOutput(ALPHA, "cat rehearsing", "Failover rehearsal of radius: cancelled");
     }
 
     @Test
     void anUnhealthyPairIsRefusedAndAScheduleWaitsForIt() throws IOException {
         site.pair().follow(PAGE, "Rehearse on a schedule");
-        assertTrue(hosts.type(BETA, "understudy rehearse list").contains("-01T03:00+09:00"));
+        assertTrue(
+                hosts.type(BETA, "understudy instance rehearse list").contains("-01T03:00+09:00"));
         hosts.type(BETA, "understudy service stop radius radius --node beta --yes");
-        hosts.type(ALPHA, "understudy hold radius --for 5m --reason test");
+        hosts.type(ALPHA, "understudy instance maintenance on radius --for 5m --reason test");
         Command refused = hosts.at(ALPHA).type(RUN);
         assertEquals(1, refused.status());
         assertTrue(refused.output().contains("radius is in maintenance mode"), refused.output());
-        hosts.type(ALPHA, "understudy rehearse schedule radius 'every 1m' --mode check");
-        hosts.type(ALPHA, "understudy release radius");
+        hosts.type(ALPHA, "understudy instance rehearse schedule radius 'every 1m' --mode check");
+        hosts.type(ALPHA, "understudy instance maintenance off radius");
         assertEquals(1, hosts.at(ALPHA).type(RUN).status(), "the standby's daemon is stopped");
         hosts.type(BETA, "understudy service start radius radius --node beta");
-        site.pair().awaitOutput(BETA, "understudy rehearse list", "radius +check +passed");
-        hosts.type(ALPHA, "understudy rehearse schedule radius off");
+        site.pair().awaitOutput(BETA, "understudy instance rehearse list", "radius +check +passed");
+        hosts.type(ALPHA, "understudy instance rehearse schedule radius off");
         assertEquals("schedule", newest().path("by").asText());
     }
 }

@@ -56,8 +56,8 @@ class ReverseProxyGuideIT {
         }
         pair.awaitOutput(
                 Layout.ALPHA,
-                "echo 'a long password' | understudy people add proxied administrator;"
-                        + " understudy people list",
+                "echo 'a long password' | understudy access users add proxied administrator;"
+                        + " understudy access users list",
                 "(?m)^\\s*proxied");
         hosts.type(PROXY, CERTIFICATE);
         pair.follow(PAGE, "Configure the proxy");

@@ -249,7 +249,7 @@ class ServiceHealthIT {
                         LIMIT,
                         list -> list.at("/devices/0/lastSuccess").isTextual());
                 assertTrue(
-                        WokenReader.run(cluster, node, "aaa", "clients", "list", "floor-2")
+                        WokenReader.run(cluster, node, "radius", "clients", "list", "floor-2")
                                 .contains("WRONG_SECRET"));
             }
             assertEquals(pid, service("radius").orElseThrow().pid());
@@ -446,6 +446,7 @@ class ServiceHealthIT {
                     WokenReader.run(
                             cluster,
                             Layout.ALPHA,
+                            "service",
                             "log",
                             Layout.INSTANCE,
                             "radius",

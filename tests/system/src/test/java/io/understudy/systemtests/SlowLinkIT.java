@@ -101,12 +101,12 @@ class SlowLinkIT {
         GuidePair pair = sites.pair();
         sites.followDnsRecord();
         hosts.type(ALPHA, "sed -i -e /routed:/d -e 's/\\[8000]/[8000, 8444]/' campus.yaml");
-        hosts.type(ALPHA, "understudy apply -f campus.yaml");
+        hosts.type(ALPHA, "understudy config apply -f campus.yaml");
         for (String service : List.of("radius", "licences")) {
-            hosts.type(ALPHA, "understudy enable " + service + " --instance nms --yes");
+            hosts.type(ALPHA, "understudy service enable " + service + " --instance nms --yes");
         }
-        hosts.type(ALPHA, "echo 'its secret' | understudy aaa clients add 10.77.0.4 --name lab");
-        hosts.type(ALPHA, "echo 'her password' | understudy aaa users add alice");
+        hosts.type(ALPHA, "echo 'its secret' | understudy radius clients add 10.77.0.4 --name lab");
+        hosts.type(ALPHA, "echo 'her password' | understudy radius users add alice");
         for (String active : List.of(BETA, ALPHA)) {
             if (active.equals(ALPHA)) {
                 sites.moveTo(ALPHA);

@@ -101,17 +101,17 @@ class SubnetsGuideIT {
                 HOOK
                         + "echo '      hook: { run: [/etc/understudy/cloud-address] }' >> campus.yaml");
         assertRefused(
-                "understudy apply -f campus.yaml",
+                "understudy config apply -f campus.yaml",
                 "on beta: /etc/understudy/cloud-address is not an executable");
         hosts.type(BETA, HOOK);
         String notices =
                 hosts.type(
                                 ALPHA,
-                                "grep -v timers: campus.yaml > lan.yaml; understudy apply -f lan.yaml --dry-run")
+                                "grep -v timers: campus.yaml > lan.yaml; understudy config apply -f lan.yaml --dry-run")
                         .replaceAll("\\s+", " ");
         assertTrue(notices.contains("write \"timers: wan\""), notices);
         assertTrue(notices.contains("Each synchronous commit"), notices);
-        hosts.type(ALPHA, "understudy apply -f campus.yaml");
+        hosts.type(ALPHA, "understudy config apply -f campus.yaml");
         pair.awaitOutput(BETA, "cat calls", "publish nms beta\ncheck nms beta");
     }
 
@@ -119,7 +119,7 @@ class SubnetsGuideIT {
         long epoch = sites.epoch(BETA);
         hosts.type(ALPHA, "systemctl stop bird");
         assertRefused(
-                "understudy publish check nms",
+                "understudy instance publish check nms",
                 "alpha routed 10.77.100.10: FAILED. Neither BIRD nor");
         assertRefused("understudy failback nms", "Clients could not reach nms on alpha");
         awaitAlarm("PUBLISH_NOT_READY");
@@ -143,7 +143,9 @@ class SubnetsGuideIT {
 
     private void aRehearsalFailsIfTheRouterRejectsTheAddress() throws IOException {
         sites.acceptFromAlpha(false);
-        assertRefused("understudy rehearse run nms --stay 10m --yes", "Other hosts do not reach");
+        assertRefused(
+                "understudy instance rehearse run nms --stay 10m --yes",
+                "Other hosts do not reach");
         sites.acceptFromAlpha(true);
         sites.awaitReady(BETA);
     }
@@ -157,7 +159,7 @@ class SubnetsGuideIT {
         hosts.type(BETA, frr.formatted(80));
         pair.awaitOutput(
                 ALPHA,
-                "understudy publish check nms 2>&1  | tr -s '\\n ' ' '",
+                "understudy instance publish check nms 2>&1  | tr -s '\\n ' ' '",
                 "hold time of 90 s.*hold time of 80 s");
         hosts.type(ALPHA, bird.formatted(6));
         hosts.type(BETA, frr.formatted(6));

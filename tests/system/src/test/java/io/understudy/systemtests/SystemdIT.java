@@ -217,7 +217,9 @@ class SystemdIT {
     @Order(5)
     void aNodeStoppedByTheCommandHandsOverAndStaysStopped() throws IOException {
         cluster.awaitNormal();
-        String log = WokenReader.run(cluster, Layout.BETA, "log", Layout.INSTANCE, firstService());
+        String log =
+                WokenReader.run(
+                        cluster, Layout.BETA, "service", "log", Layout.INSTANCE, firstService());
         assertTrue(log.contains(" on alpha:"), log);
         String said = WokenReader.run(cluster, Layout.ALPHA, "node", "stop", "--hand-over");
         assertTrue(said.contains("The other node now serves"), said);

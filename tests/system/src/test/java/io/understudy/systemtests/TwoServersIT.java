@@ -51,6 +51,7 @@ class TwoServersIT {
         Layout layout = cluster.layout();
         List<String> arguments =
                 List.of(
+                        "cluster",
                         "witness",
                         "remove",
                         Layout.WITNESS,

@@ -28,14 +28,14 @@ class WitnessChangeIT {
             cluster.killNodes(List.of(Layout.WITNESS));
             run(
                     cluster,
-                    "witness remove witness --share "
+                    "cluster witness remove witness --share "
                             + Files.createDirectory(host.resolve("share"))
                             + remote);
             cluster.awaitNormal();
             assertEquals(2, cluster.status(Layout.ALPHA).orElseThrow().members().size());
-            run(cluster, "arbiter check --config " + layout.nodeFile(Layout.ALPHA));
+            run(cluster, "cluster arbiter check --config " + layout.nodeFile(Layout.ALPHA));
 
-            String add = "witness add witness@" + layout.address(Layout.WITNESS) + remote;
+            String add = "cluster witness add witness@" + layout.address(Layout.WITNESS) + remote;
             String join =
                     run(cluster, add + " --no-wait")
                             .lines()

@@ -218,7 +218,7 @@ class WizardIT {
         newcomer.clicks("#ask button.main");
         requireTrusted("cluster");
         String before = hosts.type(BareHosts.CLIENT, SHOWN_PRINT);
-        String renewed = hosts.type(Layout.ALPHA, "understudy certificates renew");
+        String renewed = hosts.type(Layout.ALPHA, "understudy access certificates renew");
         assertEquals("Done on alpha, beta.", renewed);
         Await.until(
                 "a new certificate of the cluster",

@@ -60,7 +60,7 @@ record SplitTrial(LabPair pair, String loser, String winner) {
         assertTrue(lost.size() >= WRITES);
 
         String id = pair.splits(loser).get(0).id();
-        assertTrue(pair.command(winner, "split", "show", id).contains("public.writes"));
+        assertTrue(pair.command(winner, "instance", "split", "show", id).contains("public.writes"));
         lost.removeAll(export(id));
         assertEquals(Set.of(), lost, "acknowledged by the loser and not exported");
         cluster.node(loser).awaitTold("SPLIT_SETTLED", 1);
@@ -68,7 +68,7 @@ record SplitTrial(LabPair pair, String loser, String winner) {
             assertTrue(hasAlarm(node), node);
         }
 
-        pair.command(winner, "split", "drop", id, "--yes");
+        pair.command(winner, "instance", "split", "drop", id, "--yes");
         assertEquals(List.of(), pair.splits(loser));
         pair.await("the alarm ends", () -> Layout.NODES.stream().noneMatch(this::hasAlarm));
     }
@@ -106,7 +106,7 @@ record SplitTrial(LabPair pair, String loser, String winner) {
 
     private Set<Long> export(String id) throws IOException {
         Path file = pair.cluster().layout().directory().resolve("split-" + id + ".zip");
-        pair.command(winner, "split", "export", id, "--output", file.toString());
+        pair.command(winner, "instance", "split", "export", id, "--output", file.toString());
         try (ZipFile zip = new ZipFile(file.toFile())) {
             byte[] csv =
                     zip.getInputStream(zip.getEntry("play/play/public.writes.csv")).readAllBytes();
