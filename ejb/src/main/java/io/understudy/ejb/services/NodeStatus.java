@@ -15,7 +15,8 @@ record NodeStatus(Map<String, ProcessStatus> services) {
     /**
      * One service on one node.
      *
-     * @param revision of the settings with which it runs; empty if they are outdated or not managed
+     * @param revision of the settings with which it runs; empty if they have not worked here yet,
+     *     or are not managed
      * @param problem in English; empty if there is none
      * @param stoppedByHand whether an operator has stopped it
      */

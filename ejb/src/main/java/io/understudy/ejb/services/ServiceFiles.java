@@ -159,7 +159,8 @@ final class ServiceFiles {
         List<Path> present;
         present = DurableFile.list(directory);
         for (Path file : present) {
-            if (!files.containsKey(file.getFileName().toString())) {
+            String name = file.getFileName().toString();
+            if (!files.containsKey(name) && !name.equals(WorkingSettings.FILE)) {
                 Files.delete(file);
             }
         }

@@ -81,10 +81,10 @@ final class ServicePeers {
 
     private record Operation<R>(PeerEndpoint<String, R> endpoint, Handler<R> handler) {}
 
-    ServicePeers(NodeAccess node, ClusterCipher cipher, ServiceRepository repository) {
+    ServicePeers(NodeAccess node, ClusterCipher cipher) {
         this.node = node;
         this.cipher = cipher;
-        this.supervisor = new ServiceSupervisor(node, repository, this::status);
+        this.supervisor = new ServiceSupervisor(node, this::status);
         HostCheck host = new HostCheck(node.node(), node.data());
         status = new Operation<>(STATUS, s -> supervisor.status());
         facts = new Operation<>(HOST, s -> host.facts());

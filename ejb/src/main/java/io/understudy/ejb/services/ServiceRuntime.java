@@ -67,7 +67,7 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
                         node.services(),
                         cipher(node, "services/settings", random),
                         ServiceFiles.root(node.data()).resolve("document.json"));
-        this.peers = new ServicePeers(node, cipher(node, "services/calls", random), repository);
+        this.peers = new ServicePeers(node, cipher(node, "services/calls", random));
         this.otherClusters =
                 new OtherClusters(
                         new StoredClusters(repository, cipher(node, "clusters/tokens", random)),
@@ -84,7 +84,8 @@ public final class ServiceRuntime implements ServiceManagement, AutoCloseable {
     /** Starts the periodic work and returns at once. */
     public void start() {
         peers.serve();
-        Runnable reconcile = () -> logFailure(peers.supervisor()::reconcile);
+        Runnable reconcile =
+                () -> logFailure(() -> peers.supervisor().reconcile(repository.read()));
         thread.execute(reconcile);
         CommonBeat.every(thread, RECONCILE_EVERY, reconcile);
         CommonBeat.every(thread, MAINTAIN_EVERY, () -> logFailure(this::maintain));

@@ -8,12 +8,13 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.ejb.services.GroupLayout.Deployment;
 import io.understudy.ejb.services.NodeStatus.ProcessStatus;
+import io.understudy.ejb.services.ServiceRepository.Snapshot;
 import io.understudy.ejb.services.ServiceView.ServiceState;
 import io.understudy.node.access.NodeAccess;
-import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,17 +24,18 @@ import java.util.function.Function;
 
 /**
  * Keeps this node's service files equal to the replicated settings, and restarts a service when
- * they change. The active node waits until the standby works with the new settings, so settings
- * that break a service stop at the standby. A service ends with this process, so after a crash it
- * cannot be running with older files than those on disk.
+ * they change. Settings that break a service stop at the standby: see {@link SettingsTrial}. A
+ * service ends with this process, so after a crash it cannot be running with older files than those
+ * on disk.
  */
 final class ServiceSupervisor {
 
     private static final System.Logger LOG = System.getLogger(ServiceSupervisor.class.getName());
 
     private final NodeAccess node;
-    private final ServiceRepository repository;
     private final Function<NodeName, Optional<NodeStatus>> peerStatus;
+    private final WorkingSettings working;
+    private final Map<ServiceType, SettingsTrial> trials = new EnumMap<>(ServiceType.class);
     private final Map<ServiceType, Applied> applied = new ConcurrentHashMap<>();
     private final Map<ServiceType, Phrase> writeErrors = new ConcurrentHashMap<>();
 
@@ -43,23 +45,20 @@ final class ServiceSupervisor {
      * @param restart completes when no process with earlier files is left
      */
     private record Applied(
-            String revision, Map<String, String> files, CompletableFuture<Void> restart) {}
+            StoredService settings, Map<String, String> files, CompletableFuture<Void> restart) {}
 
-    ServiceSupervisor(
-            NodeAccess node,
-            ServiceRepository repository,
-            Function<NodeName, Optional<NodeStatus>> peerStatus) {
+    ServiceSupervisor(NodeAccess node, Function<NodeName, Optional<NodeStatus>> peerStatus) {
         this.node = node;
-        this.repository = repository;
         this.peerStatus = peerStatus;
+        this.working = new WorkingSettings(node.data());
     }
 
     /** Applies changed settings to the services that run here. */
-    synchronized void reconcile() throws RefusedException {
+    synchronized void reconcile(Snapshot stored) {
         GroupLayout layout = new GroupLayout(node.node(), node.groups());
         for (ServiceType type : ServiceType.values()) {
             Optional<Deployment> deployment = layout.findOwn(type).filter(Deployment::managed);
-            StoredService service = repository.read().of(type);
+            StoredService service = stored.of(type);
             if (deployment.isPresent() && service.settings().containsKey(type.keySetting())) {
                 try {
                     reconcile(type, service, deployment.get().instance(), layout);
@@ -77,44 +76,70 @@ final class ServiceSupervisor {
 
     private void reconcile(
             ServiceType type,
-            StoredService service,
+            StoredService stored,
             InstanceConfiguration instance,
             GroupLayout layout)
             throws IOException {
-        ServiceFiles files = new ServiceFiles(type, service, layout, node.data());
+        Applied before = applied.get(type);
+        // Read before the facts: those of the former process must not count for the new settings.
+        Optional<StoredService> started = started(type);
         Optional<ServiceFacts> facts = node.serviceFacts(instance.name(), type.id());
         boolean running = facts.filter(f -> f.condition() == ServiceCondition.RUNNING).isPresent();
-        Applied before = applied.get(type);
+        if (running && started.isPresent()) {
+            working.save(type, started.get());
+        }
+        StoredService chosen = stored;
+        Optional<SettingsTrial> trial = trial(type, stored, instance);
+        if (trial.isPresent()) {
+            if (started.isPresent() && facts.isPresent()) {
+                trial.get().observe(started.get().revision(), facts.get());
+            }
+            NodeName peer = instance.peerOf(node.node().name());
+            chosen =
+                    trial.get()
+                            .choose(
+                                    node.active(instance.name()).equals(Optional.of(peer)),
+                                    peerStatus.apply(peer).map(s -> s.services().get(type.id())));
+        }
+        ServiceFiles files = new ServiceFiles(type, chosen, layout, node.data());
         CompletableFuture<Void> restart =
                 before == null ? CompletableFuture.completedFuture(null) : before.restart();
         boolean known = running && before != null && before.files().equals(files.content());
         if (!known && !files.areIn(directory(type))) {
-            if (running
-                    && node.serves(instance.name())
-                    && waitsForStandby(type, service, instance)) {
-                return;
-            }
+            applied.remove(type);
             files.writeTo(directory(type));
-            if (facts.filter(f -> !isStoppedByHand(f)).isPresent()) {
-                LOG.log(System.Logger.Level.INFO, "restarting {0} with new settings", type.id());
+            // Read again, because the service may have been launched meanwhile.
+            if (node.serviceFacts(instance.name(), type.id())
+                    .filter(f -> !isStoppedByHand(f))
+                    .isPresent()) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "restarting {0} with {1} settings",
+                        type.id(),
+                        chosen.equals(stored) ? "new" : "its last working");
                 restart = node.restartService(instance.name(), type.id()).toCompletableFuture();
             }
         }
-        applied.put(type, new Applied(service.revision(), files.content(), restart));
+        applied.put(type, new Applied(chosen, files.content(), restart));
     }
 
-    private boolean waitsForStandby(
-            ServiceType type, StoredService service, InstanceConfiguration instance) {
-        return !instance.alone()
-                && peerStatus
-                        .apply(instance.peerOf(node.node().name()))
-                        .map(status -> status.services().get(type.id()))
-                        .filter(peer -> !peer.stoppedByHand())
-                        .filter(
-                                peer ->
-                                        peer.state() != ServiceState.RUNNING
-                                                || !peer.revision().equals(service.revision()))
-                        .isPresent();
+    /** Returns the settings of the service's process; empty while an earlier one may be left. */
+    private Optional<StoredService> started(ServiceType type) {
+        return Optional.ofNullable(applied.get(type))
+                .filter(a -> a.restart().isDone())
+                .map(Applied::settings);
+    }
+
+    /** Returns empty if the stored settings apply without a trial. */
+    private Optional<SettingsTrial> trial(
+            ServiceType type, StoredService stored, InstanceConfiguration instance) {
+        Optional<StoredService> last = working.of(type);
+        if (instance.alone() || last.isEmpty() || last.get().revision().equals(stored.revision())) {
+            trials.remove(type);
+        } else if (!trials.containsKey(type) || !trials.get(type).isOf(last.get(), stored)) {
+            trials.put(type, new SettingsTrial(last.get(), stored));
+        }
+        return Optional.ofNullable(trials.get(type));
     }
 
     /**
@@ -128,6 +153,8 @@ final class ServiceSupervisor {
                 .findOwn(type)
                 .filter(Deployment::managed)
                 .isEmpty()) {
+            // It may be enabled with another key.
+            working.delete(type);
             new ServiceFiles(type, service, layout, node.data()).writeTo(directory(type));
             applied.remove(type);
         }
@@ -152,11 +179,11 @@ final class ServiceSupervisor {
     }
 
     private ProcessStatus status(ServiceType type, Deployment deployment) {
-        // Read before the facts: those of the former process must not count for the new settings.
+        // A change is done only when a restart of this node would keep it.
         String revision =
-                Optional.ofNullable(applied.get(type))
-                        .filter(a -> a.restart().isDone())
-                        .map(Applied::revision)
+                started(type)
+                        .map(StoredService::revision)
+                        .filter(working.of(type).map(StoredService::revision).orElse("")::equals)
                         .orElse("");
         Phrase writeError = writeErrors.get(type);
         if (writeError != null && deployment.managed()) {
