@@ -636,14 +636,6 @@ class PresenceIT {
                 cluster.node(node).act(name, "recover");
             }
         }
-        // A known problem: undrain moves a home away that is active there but not yet served.
-        await(
-                BETA,
-                state ->
-                        state.servers().stream()
-                                .flatMap(one -> one.report().serves().stream())
-                                .toList()
-                                .containsAll(List.of(FIRST, SECOND)));
         command("chat", "undrain", ALPHA);
         command("chat", "undrain", BETA);
     }

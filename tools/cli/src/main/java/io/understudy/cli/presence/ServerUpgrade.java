@@ -106,7 +106,7 @@ final class ServerUpgrade {
         requireOwnGroup(node);
         say("users.draining", node);
         client.change("PUT", UserCommands.server(node) + "/drain", Map.of());
-        server(node).report().serves().forEach(this::move);
+        state().homes().forEach(home -> move(home.name(), place -> !place.equals(node)));
         await(node, MOVE_LIMIT, one -> one.report().serves().isEmpty());
         int left = -1;
         long end = System.nanoTime() + MOVE_LIMIT.toNanos();
@@ -141,34 +141,51 @@ final class ServerUpgrade {
         requireOwnGroup(node);
         client.delete(UserCommands.server(node) + "/drain");
         boolean alone = state().servers().size() == 1;
-        List<String> here =
-                await(node, MOVE_LIMIT, one -> one.works() && (alone || one.report().linked()))
-                        .report()
-                        .serves();
+        await(node, MOVE_LIMIT, one -> one.works() && (alone || one.report().linked()));
         List<String> own =
                 state().homes().stream()
                         .filter(home -> home.node().equals(node))
                         .map(UserHome::name)
                         .toList();
-        own.stream().filter(home -> !here.contains(home)).forEach(this::move);
+        own.forEach(home -> move(home, node::equals));
         await(node, MOVE_LIMIT, one -> one.report().serves().containsAll(own));
         // The last wave is counted by then.
         LockSupport.parkNanos(ASK_AGAIN.toNanos());
         return client.get(UserCommands.PRESENCE);
     }
 
-    /** The copy of a node that has just handed over needs a moment until it can take over again. */
-    private void move(String instance) {
+    /**
+     * Switches an instance over unless it is on a wanted node. The cluster says where it is,
+     * because a chat server reports its homes late. A node that has just handed over needs a moment
+     * until it can take over again.
+     */
+    private void move(String instance, Predicate<String> wanted) {
+        if (wanted.test(nodeOf(instance))) {
+            return;
+        }
         say("users.moving", instance);
         long end = System.nanoTime() + MOVE_LIMIT.toNanos();
         for (Optional<String> refused = tryMove(instance);
                 refused.isPresent();
-                refused = tryMove(instance)) {
+                // The operation that was under way may have moved it.
+                refused = wanted.test(nodeOf(instance)) ? Optional.empty() : tryMove(instance)) {
             if (!PASSING.matcher(refused.get()).find() || System.nanoTime() - end > 0) {
                 throw console.failure(ExitCode.FAILED, "users.not-moved", instance, refused.get());
             }
             LockSupport.parkNanos(ASK_AGAIN.toNanos());
         }
+    }
+
+    /** Returns the node that holds an instance or is to start it; empty for an unknown instance. */
+    private String nodeOf(String instance) {
+        for (JsonNode group : client.get("/api/v1/cluster").path("groups")) {
+            for (JsonNode one : group.path("instances")) {
+                if (one.path("name").asText().equals(instance)) {
+                    return one.path("holder").asText(one.path("assigned").asText());
+                }
+            }
+        }
+        return "";
     }
 
     /** Returns why it has not moved, with the code of that. */
