@@ -26,8 +26,7 @@ import javax.crypto.Mac;
  * @param version the sender's version
  * @param report the version of the sender's report
  * @param nudges how often the sender has nudged
- * @param direct the sender's address on the direct link; empty if it has none. Members of older
- *     versions do not read it, nor send it
+ * @param direct the sender's address on the direct link; empty if it has none
  * @param path by which it is sent: what was sent by one is refused on the other, so that a
  *     recording of one cannot be played where nothing comes any more
  */
@@ -68,7 +67,7 @@ record Beat(
             out.put((byte) beat.role().ordinal());
             text(out, beat.version());
             out.putLong(beat.report()).putLong(beat.nudges());
-            // The length of a field that version 0.1 fills: each version reads the other's beats.
+            // The length of a reserved field.
             out.putShort((short) 0);
             text(out, beat.direct());
             out.put((byte) beat.path().ordinal());
@@ -112,7 +111,7 @@ record Beat(
                     in.getLong(),
                     in.getLong(),
                     direct(in),
-                    in.hasRemaining() ? Path.values()[in.get()] : Path.MAIN);
+                    Path.values()[in.get()]);
         } catch (BufferUnderflowException
                 | IllegalArgumentException
                 | IndexOutOfBoundsException e) {
@@ -124,7 +123,7 @@ record Beat(
 
     private static String direct(ByteBuffer in) {
         bytes(in, in.getShort());
-        return in.hasRemaining() ? text(in) : "";
+        return text(in);
     }
 
     private static void text(ByteBuffer out, String text) {

@@ -87,7 +87,7 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
      * @param node whose guard it is
      * @param jvm alive or dead
      * @param stopped whether the JVM is dead and every registered child gone
-     * @param hung whether the guard ended it because it hung; one of an earlier version says no
+     * @param hung whether the guard ended it because it hung
      */
     public record GuardAnswer(String node, String jvm, boolean stopped, boolean hung) {}
 

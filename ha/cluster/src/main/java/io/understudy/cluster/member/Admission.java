@@ -9,7 +9,6 @@ import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
-import io.understudy.os.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,8 +36,6 @@ public final class Admission {
     /** Longer than the connect timeout, so that an absent member differs from a slow one. */
     private static final Duration LIMIT = Duration.ofMillis(1500);
 
-    private static final Duration EARLIER_LIMIT = Duration.ofMillis(700);
-
     /** A predecessor that just ended is still heard for as long as its silence is not noticed. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
@@ -61,27 +58,21 @@ public final class Admission {
      * @param takenBy members that hear another process of this name
      * @param accepted how many let this one in
      * @param refusals sentences of members that refuse this one, by member
-     * @param earlier members that still run version 0.1, whose leases are not this version's
      */
-    public record Verdict(
-            List<NodeName> takenBy,
-            int accepted,
-            Map<NodeName, String> refusals,
-            List<NodeName> earlier) {
+    public record Verdict(List<NodeName> takenBy, int accepted, Map<NodeName, String> refusals) {
 
         /** Copies the collections. */
         public Verdict {
             takenBy = List.copyOf(takenBy);
             refusals = Map.copyOf(refusals);
-            earlier = List.copyOf(earlier);
         }
 
         /**
          * Returns whether this member may start: its name is free, and not more members refuse it
-         * or run version 0.1 than let it in; a single one may be wrong itself.
+         * than let it in; a single one may be wrong itself.
          */
         public boolean isGood() {
-            return takenBy.isEmpty() && refusals.size() + earlier.size() <= accepted;
+            return takenBy.isEmpty() && refusals.size() <= accepted;
         }
     }
 
@@ -107,14 +98,14 @@ public final class Admission {
      */
     public static Verdict ask(NodeConfiguration node, Secret secret, String version) {
         try (PeerClient client = new PeerClient(node, secret, version)) {
-            Verdict verdict = ask(node, client, false);
+            Verdict verdict = ask(client, false);
             long begin = System.nanoTime();
             while (!verdict.takenBy().isEmpty() && System.nanoTime() - begin < PATIENCE.toNanos()) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(AGAIN_MILLIS));
-                verdict = ask(node, client, false);
+                verdict = ask(client, false);
             }
             // The last word is told to the members, too.
-            return verdict.takenBy().isEmpty() ? verdict : ask(node, client, true);
+            return verdict.takenBy().isEmpty() ? verdict : ask(client, true);
         }
     }
 
@@ -191,11 +182,10 @@ public final class Admission {
         }
     }
 
-    private static Verdict ask(NodeConfiguration node, PeerClient client, boolean last) {
+    private static Verdict ask(PeerClient client, boolean last) {
         Map<NodeName, CompletableFuture<Answer>> asked = asked(client, INTRODUCE, new Asked(last));
         List<NodeName> takenBy = new ArrayList<>();
         Map<NodeName, String> refusals = new LinkedHashMap<>();
-        List<NodeName> silent = new ArrayList<>();
         AtomicInteger accepted = new AtomicInteger();
         asked.forEach(
                 (peer, answer) -> {
@@ -206,30 +196,10 @@ public final class Admission {
                             accepted.incrementAndGet();
                         }
                     } catch (CompletionException e) {
-                        refusal(e)
-                                .ifPresentOrElse(
-                                        sentence -> refusals.put(peer, sentence),
-                                        () -> silent.add(peer));
+                        refusal(e).ifPresent(sentence -> refusals.put(peer, sentence));
                     }
                 });
-        return new Verdict(takenBy, accepted.get(), refusals, earlier(node, silent));
-    }
-
-    /** Looks at all at once: each host that is off takes the whole limit. */
-    private static List<NodeName> earlier(NodeConfiguration node, List<NodeName> silent) {
-        Map<NodeName, CompletableFuture<Boolean>> looks = new LinkedHashMap<>();
-        for (NodeConfiguration.Member member : node.members()) {
-            if (silent.contains(member.name())) {
-                looks.put(
-                        member.name(),
-                        CompletableFuture.supplyAsync(
-                                () ->
-                                        EarlierMember.answers(
-                                                member.address(), node.peerPort(), EARLIER_LIMIT),
-                                look -> Threads.start("understudy-admission", look)));
-            }
-        }
-        return looks.keySet().stream().filter(member -> looks.get(member).join()).toList();
+        return new Verdict(takenBy, accepted.get(), refusals);
     }
 
     private static Optional<String> refusal(CompletionException error) {

@@ -61,9 +61,6 @@ final class Claims implements HeartbeatListener, PeerServer.RefusalListener {
         // What is further apart is refused, and told of, by the peer port.
         if (VersionSkew.between(version, theirs).allowed()) {
             tell("INFO", "VERSION_DIFFERS", peer, theirs, version);
-        } else if (theirs.startsWith("0.1.")) {
-            // It does not encrypt, so it never gets as far as being refused there.
-            refused(peer, "MEMBER_VERSION_REFUSED", theirs, version);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.understudy.cluster.peer;
 
 import io.understudy.text.EnglishInJson;
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -21,8 +20,7 @@ record Frame(Kind kind, long number, byte[] content) {
     private static final int MOST = PeerServer.MAXIMUM_BODY + 1024;
 
     /**
-     * The number of the {@link Kind#HELLO} of a caller that reads coded errors. Released ones send
-     * 0.
+     * The number of a {@link Kind#HELLO}. Without it, version 1.1 sends errors as plain English.
      */
     static final long READS_CODES = 1;
 
@@ -63,15 +61,10 @@ record Frame(Kind kind, long number, byte[] content) {
         return new Frame(kind, number, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /**
-     * Creates a refusal or a failure.
-     *
-     * @param coded whether the caller has announced {@link #READS_CODES}; if not, it gets plain
-     *     English
-     */
-    static Frame error(Kind kind, long number, Phrase why, boolean coded) {
+    /** Creates a refusal or a failure. */
+    static Frame error(Kind kind, long number, Phrase why) {
         String json = new String(PeerJson.write(new CodedError(why)), StandardCharsets.UTF_8);
-        return of(kind, number, coded ? CODED + json : why.toString());
+        return of(kind, number, CODED + json);
     }
 
     /** Returns the cause that a refusal or a failure holds. */
@@ -83,7 +76,7 @@ record Frame(Kind kind, long number, byte[] content) {
                                     text.substring(1).getBytes(StandardCharsets.UTF_8),
                                     CodedError.class)
                             .cause()
-                    : LegacyMessages.parse(text);
+                    : Phrase.plain(text);
         } catch (IOException unreadable) {
             return Phrase.plain(text.substring(1));
         }

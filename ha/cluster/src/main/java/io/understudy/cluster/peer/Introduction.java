@@ -22,8 +22,6 @@ import java.util.stream.Stream;
  */
 record Introduction(String address, List<String> voters, String version) {
 
-    private static final String FIRST = "0.1.";
-
     /** Why a member is refused; also the code of the event that tells of it. */
     enum Contradiction {
         /** Another address than cluster.members has for that name. */
@@ -53,16 +51,13 @@ record Introduction(String address, List<String> voters, String version) {
                         Phrase.of("peer.voters-differ", self, ours, member, theirs);
                 case MEMBER_VERSION_REFUSED ->
                         Phrase.of(
-                                "peer.versions-differ", self, ours, member, theirs, upgrade(self));
+                                "peer.versions-differ",
+                                self,
+                                ours,
+                                member,
+                                theirs,
+                                Phrase.of("peer.upgrade-stopped"));
             };
-        }
-
-        /** No version lies between 0.1 and those that keep leases by votes. */
-        private Phrase upgrade(NodeName self) {
-            if (!ours.startsWith(FIRST) && !theirs.startsWith(FIRST)) {
-                return Phrase.of("peer.upgrade-stepwise");
-            }
-            return Phrase.of("peer.upgrade-first", ours.startsWith(FIRST) ? self : member);
         }
     }
 
@@ -89,7 +84,7 @@ record Introduction(String address, List<String> voters, String version) {
     }
 
     String encoded() {
-        return address + "|" + String.join(",", voters) + "|" + VersionSkew.announced(version);
+        return address + "|" + String.join(",", voters) + "|" + version;
     }
 
     /** Returns the introduction in a header; empty if it is none. */

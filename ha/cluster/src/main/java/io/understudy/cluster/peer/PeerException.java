@@ -43,10 +43,12 @@ public final class PeerException extends RuntimeException implements Failure.Car
 
     /** Returns whether a call failed because the peer has no handler for its path. */
     public static boolean isUnknown(Throwable error, PeerEndpoint<?, ?> endpoint) {
-        // The text is the only sign that released versions give.
         return unwrapped(error) instanceof PeerException failure
                 && failure.kind == Kind.FAILED
-                && failure.getMessage().endsWith(" does not know " + endpoint.path() + ".");
+                && failure.message
+                        .find("peer.unknown-path")
+                        .filter(found -> found.values().contains(endpoint.path()))
+                        .isPresent();
     }
 
     /** Kinds of failure. */

@@ -302,7 +302,7 @@ public final class PeerServer implements AutoCloseable {
             threads.execute(() -> answers.offer(answer(guest, call, frame.number())));
         } catch (RejectedExecutionException e) {
             Phrase why = Phrase.of("peer.calls-waiting", node.name(), WAITING);
-            answers.send(guest.error(Frame.Kind.FAILURE, frame.number(), why));
+            answers.send(Frame.error(Frame.Kind.FAILURE, frame.number(), why));
         }
     }
 
@@ -310,10 +310,10 @@ public final class PeerServer implements AutoCloseable {
         PeerHandler<byte[], ?> handler = handlers.get(call.path());
         Optional<Phrase> refusal = refusal(guest, call.path(), handlers);
         if (refusal.isPresent()) {
-            return guest.error(Frame.Kind.REFUSAL, number, refusal.get());
+            return Frame.error(Frame.Kind.REFUSAL, number, refusal.get());
         }
         if (handler == null) {
-            return guest.error(Frame.Kind.FAILURE, number, unknown(call.path()));
+            return Frame.error(Frame.Kind.FAILURE, number, unknown(call.path()));
         }
         try {
             byte[] body =
@@ -327,14 +327,14 @@ public final class PeerServer implements AutoCloseable {
             counters.answered.increment();
             return new Frame(Frame.Kind.ANSWER, number, body);
         } catch (PeerRefusal e) {
-            return guest.error(Frame.Kind.REFUSAL, number, e.phrase());
+            return Frame.error(Frame.Kind.REFUSAL, number, e.phrase());
         } catch (Exception e) {
             counters.failed.increment();
             LOG.log(
                     System.Logger.Level.WARNING,
                     "The call " + call.path() + " of " + guest.name() + " failed",
                     e);
-            return guest.error(Frame.Kind.FAILURE, number, Trouble.describe(e));
+            return Frame.error(Frame.Kind.FAILURE, number, Trouble.describe(e));
         }
     }
 
@@ -362,11 +362,11 @@ public final class PeerServer implements AutoCloseable {
         T handler = all.get(path);
         Optional<Phrase> refusal = refusal(guest, path, all);
         if (refusal.isPresent()) {
-            answers.send(guest.error(Frame.Kind.REFUSAL, 0, refusal.get()));
+            answers.send(Frame.error(Frame.Kind.REFUSAL, 0, refusal.get()));
             return Optional.empty();
         }
         if (handler == null) {
-            answers.send(guest.error(Frame.Kind.FAILURE, 0, unknown(path)));
+            answers.send(Frame.error(Frame.Kind.FAILURE, 0, unknown(path)));
         }
         return Optional.ofNullable(handler);
     }
@@ -394,7 +394,7 @@ public final class PeerServer implements AutoCloseable {
             }
         } else {
             Phrase why = Phrase.of("peer.too-many-streams", STREAMS);
-            answers.send(guest.error(Frame.Kind.REFUSAL, 0, why));
+            answers.send(Frame.error(Frame.Kind.REFUSAL, 0, why));
         }
     }
 
@@ -420,7 +420,7 @@ public final class PeerServer implements AutoCloseable {
                         System.Logger.Level.WARNING,
                         "The stream " + call.path() + " to " + guest.name() + " failed",
                         e);
-                out.fail(guest.error(Frame.Kind.FAILURE, 0, Phrase.cause(e)));
+                out.fail(Frame.error(Frame.Kind.FAILURE, 0, Phrase.cause(e)));
             }
         }
     }

@@ -4,7 +4,6 @@ import io.understudy.cluster.peer.Dialling.Connection;
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.core.node.NodeName;
 import io.understudy.os.io.ResourceStack;
-import io.understudy.text.Phrase;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -54,11 +53,7 @@ final class Reception {
      * @param name proven by the cluster's secret
      * @param introduction what it says of itself
      */
-    record Guest(NodeName name, String introduction, Connection connection, boolean readsCodes) {
-        Frame error(Frame.Kind kind, long number, Phrase why) {
-            return Frame.error(kind, number, why, readsCodes);
-        }
-    }
+    record Guest(NodeName name, String introduction, Connection connection) {}
 
     /** Returns whether one more connection of this address may greet; {@link #over} must follow. */
     boolean admits(Socket plain) {
@@ -94,19 +89,11 @@ final class Reception {
                 return Optional.empty();
             }
             Connection connection = new Connection(plain, in, out, tls.isNode(socket));
-            return Optional.of(
-                    new Guest(
-                            name.get(),
-                            hello.text(),
-                            connection,
-                            hello.number() == Frame.READS_CODES));
+            return Optional.of(new Guest(name.get(), hello.text(), connection));
         } catch (SSLException e) {
             if (!(e.getCause() instanceof IOException)) {
                 counters.notAuthentic.increment();
-                tell(
-                        plain,
-                        "they are not encrypted. If it is a member of an older version, stop all"
-                                + " members and upgrade them.");
+                tell(plain, "they are not encrypted.");
             }
             return Optional.empty();
         } catch (EOFException | SocketException ended) {

@@ -36,7 +36,7 @@ class IntroductionTest {
 
     @BeforeEach
     void open() throws IOException {
-        beta = new PeerServer(nodes.wide(BETA), SECRET, "0.1.0");
+        beta = new PeerServer(nodes.wide(BETA), SECRET, "1.2.0");
         beta.handle(
                 PeerEndpoint.call("/echo", Void.class, Object.class), request -> request.from());
         beta.whenRefused(
@@ -52,8 +52,8 @@ class IntroductionTest {
 
     @Test
     void oneWhoseFileAgreesIsHeard() {
-        assertEquals(ALPHA, ask(nodes.wide(ALPHA), "0.1.7"));
-        assertEquals(GAMMA, ask(nodes.wide(GAMMA), "0.2.0"));
+        assertEquals(ALPHA, ask(nodes.wide(ALPHA), "1.2.7"));
+        assertEquals(GAMMA, ask(nodes.wide(GAMMA), "1.3.0"));
         // Three members of whom all vote, and five of whom the same three do.
         assertEquals(ALPHA, ask(nodes.node(ALPHA), ""));
         assertEquals(List.of(), told);
@@ -62,7 +62,7 @@ class IntroductionTest {
     @Test
     void oneThatClaimsANameFromAnotherAddressIsRefused() {
         NodeConfiguration alpha = nodes.wide(ALPHA);
-        String sentence = refusal(changed(alpha, "127.81.2.77", alpha.voters()), "0.1.0");
+        String sentence = refusal(changed(alpha, "127.81.2.77", alpha.voters()), "1.2.0");
         assertTrue(
                 sentence.contains("beta knows alpha at 127.81.2.1, not at 127.81.2.77"), sentence);
         assertEquals(List.of("alpha MEMBER_ADDRESS_DIFFERS 127.81.2.77 127.81.2.1"), told);
@@ -72,18 +72,24 @@ class IntroductionTest {
     void oneWithOtherVotersIsRefusedAndToldOfOnce() {
         NodeConfiguration gamma = nodes.wide(GAMMA);
         List<NodeName> others = List.of(ALPHA, WITNESS, GAMMA);
-        String sentence = refusal(changed(gamma, gamma.address(), others), "0.1.0");
+        String sentence = refusal(changed(gamma, gamma.address(), others), "1.2.0");
         assertTrue(sentence.contains("cluster.voters"), sentence);
-        refusal(changed(gamma, gamma.address(), others), "0.1.0");
+        refusal(changed(gamma, gamma.address(), others), "1.2.0");
         assertEquals(
                 List.of("gamma MEMBER_VOTERS_DIFFER alpha,gamma,witness alpha,beta,witness"), told);
     }
 
     @Test
-    void oneOfAnotherMajorVersionIsRefused() {
-        String sentence = refusal(nodes.wide(ALPHA), "1.1.0");
-        assertTrue(sentence.contains("beta runs 0.1.0, alpha runs 1.1.0"), sentence);
-        assertEquals(List.of("alpha MEMBER_VERSION_REFUSED 1.1.0 0.1.0"), told);
+    void version11IsAcceptedInTheFormThatItAnnounces() {
+        assertEquals(ALPHA, ask(nodes.wide(ALPHA), "0.4.0-1.1.0+89228819"));
+    }
+
+    @Test
+    void version10IsRefusedAndToldToStopBothNodes() {
+        String sentence = refusal(nodes.wide(ALPHA), "0.4.0-1.0.0");
+        assertTrue(sentence.contains("beta runs 1.2.0, alpha runs 1.0.0"), sentence);
+        assertTrue(sentence.contains("Stop both nodes"), sentence);
+        assertEquals(List.of("alpha MEMBER_VERSION_REFUSED 1.0.0 1.2.0"), told);
     }
 
     private NodeName ask(NodeConfiguration caller, String version) {

@@ -256,7 +256,7 @@ class PeerTest {
     }
 
     @Test
-    void aMemberOfAnOlderVersionIsToldOfInBothDirections() throws Exception {
+    void aProgramThatDoesNotEncryptIsRefusedInBothDirections() throws Exception {
         try (Socket old = new Socket("127.81.2.2", nodes.node(BETA).peerPort())) {
             old.getOutputStream().write("POST /echo HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
             old.setSoTimeout(5_000);
@@ -276,7 +276,7 @@ class PeerTest {
                 caller.getOutputStream()
                         .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
                 PeerException e = assertThrows(PeerException.class, () -> result(call));
-                assertTrue(e.getMessage().contains("older version"), e.getMessage());
+                assertTrue(e.getMessage().contains("does not encrypt"), e.getMessage());
             }
         }
     }

@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 /**
  * How far the versions of two members may lie apart. Versions are {@code MAJOR.MINOR.PATCH}, with
  * anything after a dash or a plus sign. One minor apart is what a rolling upgrade makes: everything
- * goes on, failover included, so that members can be upgraded one after the other. Versions 1.0 and
- * 1.1 both work with 0.3.
+ * goes on, failover included, so that members can be upgraded one after the other.
  */
 public enum VersionSkew {
     /** The same text. */
@@ -24,10 +23,7 @@ public enum VersionSkew {
     private static final Pattern FORM =
             Pattern.compile("([0-9]{1,6})\\.([0-9]{1,6})(?:\\.[0-9]{1,6})?(?:[-+].*)?");
 
-    private static final int[] LAST_BEFORE_1 = {0, 3};
-    private static final int LAST_MINOR_FOR_0_3 = 1;
-
-    /** Version 0.3 refuses another major version, so 1.0 and 1.1 announce themselves as 0.4. */
+    /** A 1.1 member announces itself with this prefix. Remove it in 1.3. */
     private static final String ALIAS_OF_1 = "0.4.0-";
 
     /** Returns how two versions stand to each other; the order does not matter. */
@@ -37,34 +33,14 @@ public enum VersionSkew {
         }
         Optional<int[]> first = numbers(one);
         Optional<int[]> second = numbers(other);
-        if (first.isEmpty() || second.isEmpty()) {
+        if (first.isEmpty() || second.isEmpty() || first.get()[0] != second.get()[0]) {
             return REFUSED;
-        }
-        if (first.get()[0] != second.get()[0]) {
-            return crossesTo1(first.get(), second.get()) || crossesTo1(second.get(), first.get())
-                    ? MINOR
-                    : REFUSED;
         }
         int apart = Math.abs(first.get()[1] - second.get()[1]);
         return apart == 0 ? PATCH : apart == 1 ? MINOR : REFUSED;
     }
 
-    private static boolean crossesTo1(int[] from, int[] to) {
-        return Arrays.equals(from, LAST_BEFORE_1) && worksWith03(to);
-    }
-
-    private static boolean worksWith03(int[] version) {
-        return version[0] == 1 && version[1] <= LAST_MINOR_FOR_0_3;
-    }
-
-    /** Returns a version as a member sends it when it connects. */
-    public static String announced(String version) {
-        return numbers(version).filter(VersionSkew::worksWith03).isPresent()
-                ? ALIAS_OF_1 + version
-                : version;
-    }
-
-    /** Reverses {@link #announced}. */
+    /** Returns the version of a member, from what it sends when it connects. */
     public static String ofAnnounced(String text) {
         return text.startsWith(ALIAS_OF_1 + "1.") ? text.substring(ALIAS_OF_1.length()) : text;
     }

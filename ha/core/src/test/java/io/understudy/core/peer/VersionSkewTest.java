@@ -18,8 +18,8 @@ class VersionSkewTest {
         "1.10.3,1.9.8,MINOR,true",
         "1.2.0,1.4.0,REFUSED,false",
         "0.9.0,1.0.0,REFUSED,false",
-        "0.3.0-SNAPSHOT,1.0.0+67489ea5,MINOR,true",
-        "0.3.0-SNAPSHOT,1.1.0,MINOR,true",
+        "1.1.0+89228819,1.2.0,MINOR,true",
+        "1.0.0,1.2.0,REFUSED,false",
         "0.3.0-SNAPSHOT,1.2.0,REFUSED,false",
         "0.2.0,1.0.0,REFUSED,false",
         "1.0.0+67489ea5,1.0.0+f481223b,PATCH,true",
@@ -35,19 +35,5 @@ class VersionSkewTest {
         assertEquals(skew, VersionSkew.between(one, other));
         assertEquals(skew, VersionSkew.between(other, one));
         assertEquals(allowed, skew.allowed());
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "1.0.0+67489ea5,0.4.0-1.0.0+67489ea5",
-        "1.0.7,0.4.0-1.0.7",
-        "1.1.0,0.4.0-1.1.0",
-        "1.2.0,1.2.0",
-        "0.3.0-SNAPSHOT,0.3.0-SNAPSHOT",
-        "'',''",
-    })
-    void version1IsAnnouncedInAFormThatEarlierReleasesAccept(String version, String announced) {
-        assertEquals(announced, VersionSkew.announced(version));
-        assertEquals(version, VersionSkew.ofAnnounced(announced));
     }
 }

@@ -286,7 +286,7 @@ class UpgradeRulesTest {
     }
 
     @Test
-    void anOfflineOrOlderMemberIsAnObstacle() {
+    void anOfflineOrSilentMemberIsAnObstacle() {
         model.offlineUntil.put("witness", 1);
         assertEquals("procedure.offline", model.plan().obstacle().key());
         model.now++;

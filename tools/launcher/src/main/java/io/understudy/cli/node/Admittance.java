@@ -41,10 +41,6 @@ final class Admittance {
         if (!verdict.isGood()) {
             throw refusal(setup, verdict, console);
         }
-        if (!verdict.earlier().isEmpty()) {
-            console.say("admission.earlier", names(verdict.earlier()));
-            console.say("admission.earlier.next", names(verdict.earlier()));
-        }
         MemberDisk disk = MemberDisk.open(setup.data());
         if (recover && !disk.recover()) {
             console.say("admission.whole", setup.node().name(), setup.data());
@@ -66,9 +62,6 @@ final class Admittance {
         if (!verdict.takenBy().isEmpty()) {
             return console.failure(
                     ExitCode.FAILED, "admission.taken", self, names(verdict.takenBy()));
-        }
-        if (!verdict.earlier().isEmpty()) {
-            return console.failure(ExitCode.FAILED, "admission.earlier", names(verdict.earlier()));
         }
         return new Failure(
                 ExitCode.FAILED,
