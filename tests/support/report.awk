@@ -90,7 +90,7 @@ END {
     }
     if (slowest != "") slowest = "  seconds    CPU waiting servers commands packages\n" slowest costs("all classes")
     section("Slowest test classes:", slowest)
-    if (classes["omitted"]) print "\nLeft out for lack of time (bin/verify --all runs them):" names["omitted"]
+    if (classes["omitted"]) print "\nLeft out for lack of time (bin/verify --release runs them):" names["omitted"]
     if (classes["not run"]) print "\nDid not run:" names["not run"]
     section("Benchmark figures over their aim (not failures):", missed)
     section("FLAKY: timed out and were run again:", flaky)

@@ -25,7 +25,7 @@ class TestSelectionTest {
             Pattern.compile(
                     "(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest)\\b");
     private static final Set<String> TAGS =
-            Set.of("system servers full slow safety campaign simulator".split(" "));
+            Set.of("system servers full slow safety release campaign simulator".split(" "));
 
     private static final List<Source> SOURCES = new ArrayList<>();
 
@@ -107,12 +107,16 @@ class TestSelectionTest {
                 List.of(),
                 names(one -> one.tags().contains("campaign") && !one.tags().contains("slow")),
                 "a campaign also needs the tag slow");
+        assertEquals(
+                List.of(),
+                names(one -> one.tags().contains("release") && !one.tags().contains("slow")),
+                "the release tier also needs the tag slow");
     }
 
     @Test
     void theManualListsEachClassThatCiLeavesOutOrAlwaysRuns() throws IOException {
         String manual = Files.readString(ROOT.resolve("docs/internals/testing.md"));
-        for (String tag : List.of("campaign", "safety")) {
+        for (String tag : List.of("campaign", "release", "safety")) {
             assertEquals(
                     List.of(),
                     names(
@@ -127,7 +131,8 @@ class TestSelectionTest {
     void theManualListsNoOtherClassInTheSafetySet() throws IOException {
         String manual = Files.readString(ROOT.resolve("docs/internals/testing.md"));
         String table =
-                manual.substring(manual.indexOf("### Safety set"), manual.indexOf("### Campaigns"));
+                manual.substring(
+                        manual.indexOf("### Safety set"), manual.indexOf("### Release tier"));
 
         assertEquals(
                 names(source -> source.tags().contains("safety")),

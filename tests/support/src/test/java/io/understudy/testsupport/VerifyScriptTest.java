@@ -31,7 +31,8 @@ class VerifyScriptTest {
             for word; do case $word in -Dunderstudy.results=*) results=${word#*=} ;; esac; done
             case $* in
                 *groups=simulator*) printf 'passed\\ta.SimulationTest\\tx\\t\\n' >>"$results" ;;
-                *build-classpath*) test ! -e broken ;;
+                *build-classpath*) echo "$*" >target/build && test ! -e broken ;;
+                *spotless*) touch target/formatted ;;
             esac
             """;
 
@@ -103,6 +104,8 @@ class VerifyScriptTest {
 
         assertEquals("ATest BTest CTest DTest ATest BTest CTest ", runs());
         verify(2, "--failed");
+        assertFalse(Files.readString(root.resolve("target/build")).contains("understudy.lint"));
+        assertFalse(Files.exists(root.resolve("target/formatted")));
     }
 
     @Test
@@ -204,33 +207,44 @@ class VerifyScriptTest {
         assertEquals("SafeTest RadiusTest ATest SafeTest ", runs());
         assertShows("runs them):\n  LongTest\n");
         assertTrue(Files.exists(root.resolve("target/linted")));
+        assertTrue(Files.exists(root.resolve("target/formatted")));
+        assertTrue(Files.readString(root.resolve("target/build")).contains("-Dunderstudy.lint"));
     }
 
     @Test
     @Tag("full")
-    void recordReplacesTheCostsOfTheShardOnly() throws Exception {
+    void onlyAReleaseRunsTheReleaseTierAndPutsEveryClassOnPayara() throws Exception {
+        add(
+                "ATest",
+                "slow",
+                "Assertions.assertEquals(!first, Boolean.getBoolean(\"understudy.payara\"));");
+        add("BTest", "slow\") @Tag(\"release", "");
+
+        verify(0, "--all");
+        verify(0, "--release --jobs 1");
+
+        assertEquals("ATest ATest BTest ", runs());
+    }
+
+    @Test
+    @Tag("full")
+    void recordReplacesTheCostsOfThePassedClassesOnly() throws Exception {
         add("ATest", "full", "");
         add("BTest", "slow", "");
         write(DURATIONS, "a.ATest extended 900 9 9 9 9 9\na.BTest extended 800 8 8 8 8 8\n");
 
-        verify(0, "--shard 1/2 --record");
+        verify(0, "--class ATest --record");
 
         String recorded = Files.readString(root.resolve(DURATIONS));
         assertTrue(recorded.endsWith(" 0 0 0\na.BTest extended 800 8 8 8 8 8\n"), recorded);
-        verify(1, "--shard 99/99");
-        assertShows("use fewer shards");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "--shard, K/N",
-        "--shard 0/2, K/N",
-        "--shard 3/2, K/N",
-        "--shard 1/2/3, K/N",
+        "--release --record, combined",
         "--area radios, 'aaa, devices'",
         "--all --slow, combined",
         "--jobs 0, number",
-        "--cores many, number",
         "--class, names"
     })
     void wrongOptionsAreRefusedBeforeTheBuild(String arguments, String hint) throws Exception {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 @Order(281)
 class ApplicationProfilesIT {
 

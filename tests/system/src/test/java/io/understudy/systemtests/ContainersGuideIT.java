@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 @Order(16)
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
 class ContainersGuideIT {

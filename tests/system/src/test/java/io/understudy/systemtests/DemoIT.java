@@ -29,7 +29,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("system")
 @ResourceLock("the ports of the demo")
 @Order(15)
-@Tag("full")
+@Tag("slow")
+@Tag("release")
 class DemoIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(120);
@@ -101,7 +102,6 @@ class DemoIT {
     }
 
     @Test
-    @Tag("slow")
     void twoUsersChatThroughAKillOfTheActiveNode() throws Exception {
         start("demo", "--presence", "--headless");
         demo.await("(READY) ");
@@ -124,7 +124,6 @@ class DemoIT {
     }
 
     @Test
-    @Tag("slow")
     void twoServersSurviveKillsOfEitherNodeAndWithoutTheShareNeedAnOperator() throws Exception {
         start("demo", "--two-servers", "--headless");
         String tickets = demo.await("curl -d hello (\\S+)");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 @Order(16)
 class HostProceduresGuideIT {
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 @Order(302)
 @ExtendWith(GuidePairExtension.class)
 class HostShutdownIT {

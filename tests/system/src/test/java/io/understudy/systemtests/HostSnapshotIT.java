@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sets the quick start's active host back to a snapshot while both hosts are off. */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 class HostSnapshotIT {
 
     @TempDir Path snapshots;

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("release")
 class PayaraServerIT {
 
     private static final Duration SECONDS = Duration.ofSeconds(10);

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ResourceLock("the ports of the demo")
 @Order(100)
 @Tag("slow")
+@Tag("release")
 class PlatformsIT {
 
     private static final int GRID_PORT = 24001;
@@ -77,7 +78,6 @@ class PlatformsIT {
     /** In a network namespace without a route, so that no name server is asked. */
     @ParameterizedTest(name = "Payara {0}")
     @ValueSource(ints = {6, 7})
-    @Tag("slow")
     void theDemoWithItsServicesStartsWhereTheHostNameDoesNotResolve(int payara) throws Exception {
         List<String> command = new ArrayList<>(List.of("unshare", "--uts", "--net", "sh", "-ec"));
         command.add("hostname no-such-name; ip link set lo up; exec \"$@\"");

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 @Order(19)
 class PointInTimeIT extends AdoptedPair {
     private static final String PAGE = "operate/restore.md";

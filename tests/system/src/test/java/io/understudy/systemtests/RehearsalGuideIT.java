@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 @Order(300)
 @ExtendWith(GuidePairExtension.class)
 class RehearsalGuideIT {

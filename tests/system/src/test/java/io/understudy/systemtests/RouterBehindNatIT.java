@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 @Order(15)
 class RouterBehindNatIT {
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("system")
 @Tag("slow")
+@Tag("release")
 @Order(16)
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class SlowLinkIT {

@@ -59,15 +59,6 @@ record Batch(List<TestClass> classes) {
 
     /** The safety set asserts deadlines, and campaigns measure. */
     boolean runsAlone() {
-        return first().tier() == Tier.SAFETY
-                || first().tier() == Tier.CAMPAIGN
-                // It saturates the host.
-                || first().name().endsWith(".OverloadIT")
-                // Beside another cluster, their leases lapse and unplanned moves follow.
-                || first().name().endsWith(".ServiceHealthIT")
-                || first().name().endsWith(".ShareFaultsIT")
-                || first().name().endsWith(".NightShiftIT")
-                // Its old release has no CPU weights, and loses its lease beside another cluster.
-                || first().name().endsWith(".PackageUpgradeIT");
+        return first().tier() == Tier.SAFETY || first().tier() == Tier.CAMPAIGN;
     }
 }

@@ -24,13 +24,15 @@ record BatchProcess(Batch batch, Results results, Path log, Process process, lon
     private static final Duration CAMPAIGN_LIMIT = Duration.ofHours(36);
     private static final long STOP_SECONDS = 60;
 
-    static BatchProcess start(Batch batch, String tags, Results results) throws IOException {
+    static BatchProcess start(Batch batch, String tags, boolean payara, Results results)
+            throws IOException {
         TestClass first = batch.first();
         // The kernel shares the CPU between sessions, and each member of a cluster has one.
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.add(System.getProperty("java.home") + "/bin/java");
         command.addAll(List.of(JVM_OPTIONS.split(" ")));
         command.add("-Dunderstudy.results=" + results.file());
+        command.add("-Dunderstudy.payara=" + payara);
         command.addAll(List.of("-cp", new TestModule(first.module()).classPath()));
         command.addAll(List.of(BatchMain.class.getName(), first.tier().name(), tags));
         batch.classes().forEach(one -> command.add(one.name()));

@@ -12,18 +12,13 @@ final class Scheduler {
     /** Even a batch that only waits has bursts. */
     private static final double MIN_CORES = 0.5;
 
-    /** Two cores carry two clusters that mostly wait, and one other batch. */
-    private static final double MIN_CLUSTER_CORES = 0.75;
-
-    /** Keeps the first short batches from deciding how slow the host is. */
-    private static final long PRIOR_MILLIS = 120_000;
+    /** Beside another cluster on the same cores, leases lapse and unplanned moves follow. */
+    private static final int CORES_PER_CLUSTER = 2;
 
     private final List<Batch> queue;
     private final List<Batch> running = new ArrayList<>();
     private final int cores;
     private final int maxRunning;
-    private long recordedMillis = PRIOR_MILLIS;
-    private long actualMillis = PRIOR_MILLIS;
 
     /**
      * @param batches in the order of their priority
@@ -41,7 +36,7 @@ final class Scheduler {
                         .filter(
                                 batch ->
                                         batch.first().tier() == Tier.SAFETY
-                                                || batch.millis() * slowdown() < millisLeft)
+                                                || batch.millis() < millisLeft)
                         .filter(batch -> running.isEmpty() || fitsBesideOthers(batch))
                         .findFirst();
         next.ifPresent(queue::remove);
@@ -53,30 +48,24 @@ final class Scheduler {
         List<Batch> all = Stream.concat(running.stream(), Stream.of(batch)).toList();
         return all.size() <= maxRunning
                 && all.stream().noneMatch(Batch::runsAlone)
+                && all.stream().filter(one -> one.first().startsCluster()).count()
+                        <= Math.max(1, cores / CORES_PER_CLUSTER)
                 && running.stream()
                         .allMatch(one -> Collections.disjoint(one.locks(), batch.locks()))
-                && all.stream().mapToDouble(this::demand).sum() <= cores;
+                && all.stream().mapToDouble(Scheduler::demand).sum() <= cores;
     }
 
     /** Returns how many cores a batch needs. Only a cluster suffers if it gets less. */
-    private double demand(Batch batch) {
+    private static double demand(Batch batch) {
         double used = (double) batch.cost().cpuMillis() / Math.max(1, batch.millis());
-        return batch.first().startsCluster()
-                ? Math.max(MIN_CLUSTER_CORES, used) * slowdown()
-                : Math.max(MIN_CORES, Math.min(1, used));
-    }
-
-    private double slowdown() {
-        return Math.max(1, (double) actualMillis / recordedMillis);
+        return Math.max(MIN_CORES, batch.first().startsCluster() ? used : Math.min(1, used));
     }
 
     /**
      * @param unstarted the classes that a crashed JVM did not reach
      */
-    void finished(Batch batch, long millis, List<TestClass> unstarted) {
+    void finished(Batch batch, List<TestClass> unstarted) {
         running.remove(batch);
-        recordedMillis += batch.millis();
-        actualMillis += millis;
         queue.addAll(0, Batch.of(unstarted));
     }
 

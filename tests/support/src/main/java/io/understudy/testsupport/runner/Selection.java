@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Orders and divides the classes of a run. */
+/** Orders the classes of a run. */
 final class Selection {
 
     private Selection() {}
@@ -25,28 +25,10 @@ final class Selection {
     }
 
     /**
-     * Returns the classes of part {@code number} of {@code count}, which take about equally long.
+     * Returns the safety set, the changed classes, those of the changed areas, and then the others
+     * outside the release tier. In each of these groups the shortest come first.
      */
-    static List<TestClass> shard(List<TestClass> classes, int number, int count) {
-        List<Long> totals = new ArrayList<>(Collections.nCopies(count, 0L));
-        List<TestClass> selected = new ArrayList<>();
-        for (Batch batch : longestFirst(classes)) {
-            int shortest = totals.indexOf(Collections.min(totals));
-            totals.set(shortest, totals.get(shortest) + batch.millis() + 1);
-            if (shortest == number - 1) {
-                selected.addAll(batch.classes());
-            }
-        }
-        return selected;
-    }
-
-    /**
-     * Returns the safety set, the changed classes, those of the changed areas, and then the others.
-     *
-     * @param rotation decides where each of these groups begins
-     */
-    static List<Batch> forCi(
-            List<TestClass> classes, Areas areas, List<String> changedFiles, int rotation) {
+    static List<Batch> forCi(List<TestClass> classes, Areas areas, List<String> changedFiles) {
         Set<String> changed = changedFiles.stream().map(Areas::nameOf).collect(Collectors.toSet());
         Set<String> touched =
                 changed.stream()
@@ -60,14 +42,15 @@ final class Selection {
             } else if (changed.contains(one.name())) {
                 priority = 1;
             }
-            groups.computeIfAbsent(priority, key -> new ArrayList<>()).add(one);
+            if (priority < 3 || one.tier() != Tier.RELEASE) {
+                groups.computeIfAbsent(priority, key -> new ArrayList<>()).add(one);
+            }
         }
-        List<Batch> ordered = new ArrayList<>();
-        for (List<TestClass> group : groups.values()) {
-            List<Batch> batches = Batch.of(group);
-            Collections.rotate(batches, rotation);
-            ordered.addAll(batches);
-        }
-        return ordered;
+        return groups.values().stream()
+                .flatMap(
+                        group ->
+                                Batch.of(group).stream()
+                                        .sorted(Comparator.comparing(Batch::millis)))
+                .toList();
     }
 }

@@ -37,9 +37,8 @@ public final class TestRunner {
 
     /**
      * Takes {@code KEY=VALUE} arguments from {@code bin/verify}: {@code logs} and {@code tags}, and
-     * optionally {@code area}, {@code class}, {@code shard}, {@code jobs}, {@code cores} and {@code
-     * record}. For CI, {@code changes} names a file of changed paths, with {@code rotation} and
-     * {@code seconds}.
+     * optionally {@code area}, {@code class}, {@code jobs}, {@code payara} and {@code record}. For
+     * CI, {@code changes} names a file of changed paths, with {@code seconds}.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Map<String, String> options = new HashMap<>();
@@ -65,17 +64,16 @@ public final class TestRunner {
 
     private void run() throws IOException, InterruptedException {
         List<TestClass> classes = resume(select());
-        classes.forEach(one -> results(one.tier()).append("planned", one.name()));
         List<Batch> batches =
                 option("changes").isEmpty()
                         ? Selection.longestFirst(classes)
                         : Selection.forCi(
-                                classes,
-                                areas,
-                                Files.readAllLines(Path.of(option("changes"))),
-                                number("rotation", 0));
+                                classes, areas, Files.readAllLines(Path.of(option("changes"))));
+        batches.stream()
+                .flatMap(batch -> batch.classes().stream())
+                .forEach(one -> results(one.tier()).append("planned", one.name()));
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop));
-        int cores = number("cores", Runtime.getRuntime().availableProcessors());
+        int cores = Runtime.getRuntime().availableProcessors();
         Scheduler scheduler = new Scheduler(batches, cores, number("jobs", Math.min(8, 2 * cores)));
         Duration limit = Duration.ofSeconds(number("seconds", Integer.MAX_VALUE));
         execute(scheduler, limit, false);
@@ -105,17 +103,7 @@ public final class TestRunner {
                         "no test class is named " + name + "; a campaign also needs --slow");
             }
         }
-        if (option("shard").isEmpty()) {
-            return classes;
-        }
-        String[] part = option("shard").split("/", 2);
-        List<TestClass> shard =
-                Selection.shard(classes, Integer.parseInt(part[0]), Integer.parseInt(part[1]));
-        if (shard.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "shard " + option("shard") + " has no test class; use fewer shards");
-        }
-        return shard;
+        return classes;
     }
 
     private boolean isWanted(String name, List<String> named) {
@@ -179,7 +167,7 @@ public final class TestRunner {
         for (BatchProcess one : running) {
             if (!one.process().isAlive()) {
                 hasRoom = running.remove(one);
-                scheduler.finished(one.batch(), one.millis(), one.checkExit());
+                scheduler.finished(one.batch(), one.checkExit());
                 printProgress(one, scheduler.queued().size() + running.size());
             } else if (one.isOverdue()) {
                 one.stop();
@@ -190,7 +178,12 @@ public final class TestRunner {
             hasRoom = next.isPresent();
             if (hasRoom) {
                 Results results = Results.of(logs, next.get().first().tier(), retry);
-                running.add(BatchProcess.start(next.get(), option("tags"), results));
+                running.add(
+                        BatchProcess.start(
+                                next.get(),
+                                option("tags"),
+                                option("payara").equals("true"),
+                                results));
             }
         }
         return !running.isEmpty();

@@ -6,7 +6,8 @@ import java.util.Locale;
 enum Tier {
     SAFETY("safety & !campaign"),
     DEFAULT("!(full | slow | safety | campaign | simulator)"),
-    EXTENDED("(full | slow) & !(safety | campaign)"),
+    EXTENDED("(full | slow) & !(safety | release | campaign)"),
+    RELEASE("release & !(safety | campaign)"),
     CAMPAIGN("campaign");
 
     /** A JUnit tag expression. */

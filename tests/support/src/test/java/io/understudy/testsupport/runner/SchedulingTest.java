@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -29,26 +28,18 @@ class SchedulingTest {
             Random random = new Random(seed);
             List<TestClass> classes = IntStream.range(0, 40).mapToObj(i -> any(i, random)).toList();
             List<TestClass> ran = new ArrayList<>();
-            int shards = 1 + random.nextInt(5);
-            for (int shard = 1; shard <= shards; shard++) {
-                Scheduler scheduler =
-                        new Scheduler(
-                                Selection.longestFirst(Selection.shard(classes, shard, shards)),
-                                2,
-                                3);
-                List<Batch> running = new ArrayList<>(startAll(scheduler, UNLIMITED));
-                while (!running.isEmpty()) {
-                    boolean alone =
-                            running.stream().anyMatch(one -> one.first().tier() == Tier.SAFETY);
-                    assertTrue(running.size() <= (alone ? 1 : 3), "seed " + seed);
-                    assertTrue(
-                            running.stream().filter(one -> !one.locks().isEmpty()).count() < 2,
-                            "seed " + seed);
-                    Batch ended = running.remove(random.nextInt(running.size()));
-                    ran.addAll(ended.classes());
-                    scheduler.finished(ended, random.nextInt(400_000), List.of());
-                    running.addAll(startAll(scheduler, UNLIMITED));
-                }
+            Scheduler scheduler = new Scheduler(Selection.longestFirst(classes), 2, 3);
+            List<Batch> running = new ArrayList<>(startAll(scheduler, UNLIMITED));
+            while (!running.isEmpty()) {
+                boolean alone = running.stream().anyMatch(one -> one.first().tier() == Tier.SAFETY);
+                assertTrue(running.size() <= (alone ? 1 : 3), "seed " + seed);
+                assertTrue(
+                        running.stream().filter(one -> !one.locks().isEmpty()).count() < 2,
+                        "seed " + seed);
+                Batch ended = running.remove(random.nextInt(running.size()));
+                ran.addAll(ended.classes());
+                scheduler.finished(ended, List.of());
+                running.addAll(startAll(scheduler, UNLIMITED));
             }
             assertEquals(classes.size(), ran.size(), "seed " + seed);
             assertEquals(Set.copyOf(classes), Set.copyOf(ran), "seed " + seed);
@@ -56,56 +47,51 @@ class SchedulingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 2", "180, 1"})
-    void onlyClustersThatMostlyWaitRunTogether(int cpuSeconds, int together) {
-        List<TestClass> classes =
-                List.of(
-                        cluster("AIT", Tier.EXTENDED, cpuSeconds),
-                        cluster("BIT", Tier.EXTENDED, cpuSeconds));
+    @CsvSource({"1, 1", "2, 1", "4, 2"})
+    void eachClusterGetsTwoCores(int cores, int together) {
+        List<Batch> batches =
+                Batch.of(
+                        Stream.of("AIT", "BIT", "CIT")
+                                .map(n -> cluster(n, Tier.EXTENDED, 9))
+                                .toList());
 
-        assertEquals(together, startAll(new Scheduler(Batch.of(classes), 2, 4), UNLIMITED).size());
+        assertEquals(together, startAll(new Scheduler(batches, cores, 4), UNLIMITED).size());
     }
 
-    @ParameterizedTest
-    @CsvSource({"100000, 1", "400000, 0"})
-    void aSlowHostLeavesMoreOutButNeverTheSafetySet(long safetyMillis, int started) {
+    @Test
+    void whatWouldEndTooLateIsLeftOutButNeverTheSafetySet() {
         Scheduler scheduler =
                 new Scheduler(
                         Batch.of(
                                 List.of(
-                                        cluster("AIT", Tier.SAFETY, 100),
-                                        cluster("BIT", Tier.EXTENDED, 100))),
+                                        cluster("AIT", Tier.EXTENDED, 100),
+                                        cluster("BIT", Tier.SAFETY, 100))),
                         2,
                         4);
-        scheduler.finished(scheduler.next(-1).orElseThrow(), safetyMillis, List.of());
+        Batch first = scheduler.next(-1).orElseThrow();
+        scheduler.finished(first, List.of());
 
-        assertEquals(started, startAll(scheduler, 150_000).size());
+        assertEquals("BIT", first.first().simpleName());
+        assertEquals(List.of(), startAll(scheduler, 90_000));
+        assertEquals(1, startAll(scheduler, 110_000).size());
     }
 
     @Test
-    void changedClassesAndAreasComeFirstAndTheOthersTakeTurns() throws IOException {
+    void changedClassesAndAreasComeFirstAndTheReleaseTierRunsOnlyForThem() throws IOException {
         List<TestClass> classes =
-                Stream.of("AIT", "BIT", "RadiusIT", "RadiusNewIT")
-                        .map(name -> cluster(name, Tier.EXTENDED, 1))
-                        .toList();
-        Set<List<String>> orders = new HashSet<>();
-        for (int rotation = 0; rotation < 4; rotation++) {
-            orders.add(
-                    Selection.forCi(
-                                    classes,
-                                    areas(),
-                                    List.of("x/src/test/java/io/RadiusNewIT.java"),
-                                    rotation)
-                            .stream()
-                            .map(batch -> batch.first().simpleName())
-                            .toList());
-        }
+                List.of(
+                        cluster("AIT", Tier.EXTENDED, 1),
+                        cluster("BIT", Tier.RELEASE, 1),
+                        cluster("RadiusIT", Tier.RELEASE, 200),
+                        cluster("RadiusShortIT", Tier.EXTENDED, 100),
+                        cluster("RadiusNewIT", Tier.EXTENDED, 300));
 
         assertEquals(
-                Set.of(
-                        List.of("RadiusNewIT", "RadiusIT", "AIT", "BIT"),
-                        List.of("RadiusNewIT", "RadiusIT", "BIT", "AIT")),
-                orders);
+                List.of("RadiusNewIT", "RadiusShortIT", "RadiusIT", "AIT"),
+                Selection.forCi(classes, areas(), List.of("x/src/test/java/io/RadiusNewIT.java"))
+                        .stream()
+                        .map(batch -> batch.first().simpleName())
+                        .toList());
     }
 
     @ParameterizedTest
@@ -131,14 +117,14 @@ class SchedulingTest {
                 .toList();
     }
 
-    private static TestClass cluster(String name, Tier tier, long cpuSeconds) {
+    private static TestClass cluster(String name, Tier tier, long seconds) {
         return new TestClass(
                 "tests/system",
                 "io." + name,
                 tier,
                 "",
                 Set.of(),
-                new Cost(100_000, cpuSeconds * 1000, 0, 0, 0, 0));
+                new Cost(seconds * 1000, seconds * 500, 0, 0, 0, 0));
     }
 
     private static TestClass any(int number, Random random) {
