@@ -11,7 +11,6 @@
 
   <modules>
     <module>tests/support</module>
-    <module>lib/encoding</module>
     <module>lib/text</module>
     <module>lib/os</module>
     <module>lib/json</module>
@@ -121,11 +120,6 @@
       <dependency>
         <groupId>io.understudy</groupId>
         <artifactId>understudy-test-support</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.understudy</groupId>
-        <artifactId>understudy-encoding</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,10 +18,6 @@
       <artifactId>understudy-text</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-encoding</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>

@@ -22,10 +22,6 @@
       <artifactId>understudy-json</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.understudy</groupId>
-      <artifactId>understudy-encoding</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -114,7 +114,6 @@
             <configuration>
               <outputDirectory>${distribution}/lib/witness</outputDirectory>
               <artifactItems>
-                <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-encoding</artifactId><version>${project.version}</version></artifactItem>
                 <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-text</artifactId><version>${project.version}</version></artifactItem>
                 <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-os</artifactId><version>${project.version}</version></artifactItem>
                 <artifactItem><groupId>io.understudy</groupId><artifactId>understudy-json</artifactId><version>${project.version}</version></artifactItem>

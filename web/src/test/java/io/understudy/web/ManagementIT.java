@@ -274,7 +274,7 @@ class ManagementIT {
     private SheetReport importUsers(String table) throws ServiceException {
         return imports.run(
                 BuiltInService.PRESENCE,
-                new ImportRequest("users", "", "en", "admin", "", ""),
+                new ImportRequest("users", "", "admin", "", ""),
                 new ByteArrayInputStream(table.getBytes(StandardCharsets.UTF_8)));
     }
 

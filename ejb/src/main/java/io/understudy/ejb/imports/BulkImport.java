@@ -1,7 +1,7 @@
 package io.understudy.ejb.imports;
 
-import io.understudy.encoding.ByteSource;
 import io.understudy.part.control.ServiceException;
+import io.understudy.part.sheet.ByteSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 

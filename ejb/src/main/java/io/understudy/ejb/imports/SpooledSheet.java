@@ -60,7 +60,6 @@ final class SpooledSheet {
                         SheetReader.open(
                                 upload::open,
                                 request.encoding(),
-                                request.language(),
                                 new Headings(subject, fields),
                                 choice)) {
             layout = reader.layout();

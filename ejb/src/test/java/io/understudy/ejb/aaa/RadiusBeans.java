@@ -102,7 +102,7 @@ abstract class RadiusBeans {
         byte[] file = csv.getBytes(StandardCharsets.UTF_8);
         return imports.run(
                 BuiltInService.AAA,
-                new ImportRequest(kind, "", "en", who, columns, headingRow),
+                new ImportRequest(kind, "", who, columns, headingRow),
                 new ByteArrayInputStream(file));
     }
 }

@@ -463,7 +463,7 @@ class InventoryServiceTest {
     private SheetReport importCsv(String text) throws Exception {
         return imports.run(
                 BuiltInService.DEVICES,
-                new ImportRequest("devices", "", "zh", "li.wei", "", ""),
+                new ImportRequest("devices", "", "li.wei", "", ""),
                 new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     }
 

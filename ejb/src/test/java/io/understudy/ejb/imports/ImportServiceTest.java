@@ -55,8 +55,8 @@ class ImportServiceTest {
             IntStream.rangeClosed(1, ROWS)
                     .mapToObj(i -> "u" + i + ",new\n")
                     .collect(Collectors.joining("", "name,note\n", ""));
-    private static final ImportRequest IMPORT = new ImportRequest("notes", "", "en", "ann", "", "");
-    private static final ImportRequest PREVIEW = new ImportRequest("notes", "", "en", "", "", "");
+    private static final ImportRequest IMPORT = new ImportRequest("notes", "", "ann", "", "");
+    private static final ImportRequest PREVIEW = new ImportRequest("notes", "", "", "", "");
     private static final String BLOCKED = " FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
 
     private static PartPostgres postgres;

@@ -105,12 +105,16 @@ class AuthorisationCodeTest {
     }
 
     private IssuedLicence redeem(String host, String... typed) throws ServiceException {
-        return redemptions.redeem(new RedemptionRequest(host, List.of(typed), null)).get(0);
+        return redemptions.redeem(new RedemptionRequest(host, List.of(typed), null, null)).get(0);
     }
 
     private List<IssuedLicence> redeemFile(byte[] file) throws ServiceException {
+        return redeemFile(file, null);
+    }
+
+    private List<IssuedLicence> redeemFile(byte[] file, String encoding) throws ServiceException {
         String encoded = Base64.getEncoder().encodeToString(file);
-        return redemptions.redeem(new RedemptionRequest(hostFile, null, encoded));
+        return redemptions.redeem(new RedemptionRequest(hostFile, null, encoded, encoding));
     }
 
     private long count(String state) throws ServiceException {
@@ -210,7 +214,7 @@ class AuthorisationCodeTest {
                 for (int i = 0; i < 2; i++) {
                     RedemptionService node = nodes.get(i);
                     RedemptionRequest request =
-                            new RedemptionRequest(hosts.get(i), List.of(code.code()), null);
+                            new RedemptionRequest(hosts.get(i), List.of(code.code()), null, null);
                     requests.add(
                             () -> {
                                 start.await(1, TimeUnit.MINUTES);
@@ -302,7 +306,9 @@ class AuthorisationCodeTest {
         try (InputStream workbook = getClass().getResourceAsStream("codes.xlsx")) {
             redeemFile(workbook.readAllBytes());
         }
-        redeemFile(("产品名称,授权码\r\n网络管理平台," + stem + "3\r\n").getBytes(Charset.forName("GBK")));
+        byte[] legacy = ("产品名称,授权码\r\n网络管理平台," + stem + "3\r\n").getBytes(Charset.forName("GBK"));
+        assertEquals("sheet-encoding-other", refusal(() -> redeemFile(legacy)));
+        redeemFile(legacy, "GB18030");
         redeemFile((stem + "4\r\n\r\n" + stem + "5\r\n").getBytes(UTF_16));
         assertEquals(
                 "licences-codes-heading",

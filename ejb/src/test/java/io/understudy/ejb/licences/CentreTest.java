@@ -96,7 +96,7 @@ class CentreTest {
     }
 
     private JsonNode sheet(String kind, byte[] file, String who, String columns) throws Exception {
-        ImportRequest request = new ImportRequest(kind, "", "zh-CN", who, columns, "");
+        ImportRequest request = new ImportRequest(kind, "", who, columns, "");
         return json(
                 site.bean(ImportService.class)
                         .run(BuiltInService.LICENCES, request, new ByteArrayInputStream(file)));
@@ -364,7 +364,7 @@ class CentreTest {
 
     @Test
     void tablesComeInWholeGoOutAndAreUndone() throws Exception {
-        byte[] accounts = "账户,备注\r\n研发部,三楼\r\n=销售部,\r\n".getBytes("GB18030");
+        byte[] accounts = "账户,备注\r\n研发部,三楼\r\n=销售部,\r\n".getBytes(StandardCharsets.UTF_16);
         long made = sheet("accounts", accounts, "root", "").get("id").asLong();
         String head = "订单号,账户,产品,数量,到期日,功能\n";
         String good = head + "A-1,研发部,Router,\"1,000\",2999年1月2日,vpn、routing\n";

@@ -34,7 +34,7 @@ class UserImportTest {
         return beans.get(ImportService.class)
                 .run(
                         BuiltInService.PRESENCE,
-                        new ImportRequest("users", "", "en", who, "", ""),
+                        new ImportRequest("users", "", who, "", ""),
                         new ByteArrayInputStream(file));
     }
 

@@ -103,7 +103,9 @@ class NodeLicenceCheckTest {
                     "alpha",
                     "MAIN",
                     bench.bean(RedemptionService.class)
-                            .redeem(new RedemptionRequest(bench.hostFile("alpha"), codes, null))
+                            .redeem(
+                                    new RedemptionRequest(
+                                            bench.hostFile("alpha"), codes, null, null))
                             .get(0)
                             .file()
                             .text());

@@ -26,10 +26,7 @@ class PurityTest {
                     .should()
                     .dependOnClassesThat()
                     .resideOutsideOfPackages(
-                            "io.understudy.core..",
-                            "io.understudy.encoding",
-                            "io.understudy.text",
-                            "java..");
+                            "io.understudy.core..", "io.understudy.text", "java..");
 
     @ArchTest
     static final ArchRule features_do_not_go_in_circles =

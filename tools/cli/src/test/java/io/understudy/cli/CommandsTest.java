@@ -178,11 +178,11 @@ class CommandsTest {
     }
 
     @Test
-    void applyNamesTheEncodingAndAsksNoNode() throws IOException {
+    void applyRefusesALegacyEncodingAndAsksNoNode() throws IOException {
         Path file = directory.resolve("group.yaml");
         Files.write(file, "description: 校园网管\n".getBytes(Charset.forName("GB18030")));
         assertEquals(ExitCode.FAILED, terminal.run("apply", "-f", file.toString()));
-        assertTrue(terminal.err().contains("iconv -f GB18030 -t UTF-8"), terminal.err());
+        assertTrue(terminal.err().contains("iconv -f ENCODING -t UTF-8"), terminal.err());
         assertEquals(List.of(), node.calls());
     }
 

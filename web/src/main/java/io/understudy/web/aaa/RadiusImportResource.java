@@ -19,14 +19,12 @@ import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.InputStream;
@@ -59,7 +57,6 @@ public class RadiusImportResource {
             @Parameter(description = "users or devices") @QueryParam("kind") String kind,
             @Parameter(description = "true for a preview") @QueryParam("dryRun") String dryRun,
             @BeanParam SheetOptions options,
-            @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language,
             @Context SecurityContext caller,
             @Context HttpServletRequest request)
             throws RefusedException, ServiceException {
@@ -72,7 +69,6 @@ public class RadiusImportResource {
                 kind,
                 file,
                 options,
-                language,
                 plan ? "" : Caller.of(caller).getName(),
                 request);
     }

@@ -20,14 +20,12 @@ import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.InputStream;
@@ -57,7 +55,6 @@ public class DeviceImportResource {
             @Parameter(description = "true previews the changes") @QueryParam("dryRun")
                     String dryRun,
             @BeanParam SheetOptions options,
-            @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language,
             @Context SecurityContext caller,
             @Context HttpServletRequest request)
             throws RefusedException, ServiceException {
@@ -66,7 +63,6 @@ public class DeviceImportResource {
                 InventoryImportTarget.KIND,
                 file,
                 options,
-                language,
                 Malformed.flag("dryRun", dryRun) ? "" : Caller.of(caller).getName(),
                 request);
     }

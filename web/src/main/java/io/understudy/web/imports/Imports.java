@@ -13,7 +13,6 @@ import io.understudy.web.audit.AuditNote;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.util.List;
@@ -27,7 +26,6 @@ public class Imports {
     /**
      * Runs an import job and waits for its report.
      *
-     * @param languages the header Accept-Language; may be null
      * @param who imports the file; empty for a preview
      */
     public SheetReport run(
@@ -35,12 +33,10 @@ public class Imports {
             String kind,
             InputStream file,
             SheetOptions options,
-            String languages,
             String who,
             HttpServletRequest request)
             throws ServiceException {
-        SheetReport report =
-                imports.run(service, importRequest(kind, options, languages, who), file);
+        SheetReport report = imports.run(service, importRequest(kind, options, who), file);
         AuditNote.comment(request, summary(report));
         if (report.faultyRows() > 0) {
             AuditNote.outcome(request, ServiceException.Kind.MALFORMED_REQUEST.name());
@@ -57,8 +53,7 @@ public class Imports {
             String who,
             HttpServletRequest request)
             throws ServiceException {
-        String languages = request.getHeader(HttpHeaders.ACCEPT_LANGUAGE);
-        ImportJob job = imports.start(service, importRequest(kind, options, languages, who), file);
+        ImportJob job = imports.start(service, importRequest(kind, options, who), file);
         AuditNote.comment(request, "job " + job.id());
         AuditNote.completion(request, job.completion().thenApply(result -> outcome(job, result)));
         return Response.accepted(ImportJobView.accepted(job)).build();
@@ -80,12 +75,10 @@ public class Imports {
         return undone;
     }
 
-    private static ImportRequest importRequest(
-            String kind, SheetOptions options, String languages, String who) {
+    private static ImportRequest importRequest(String kind, SheetOptions options, String who) {
         return new ImportRequest(
                 requireNonNullElse(kind, ""),
                 requireNonNullElse(options.encoding, ""),
-                requireNonNullElse(languages, "").split("[,;]", 2)[0],
                 who,
                 requireNonNullElse(options.columns, ""),
                 requireNonNullElse(options.headingRow, ""));

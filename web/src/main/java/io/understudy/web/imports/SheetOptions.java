@@ -6,7 +6,9 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 /** The query parameters that say how to read a spreadsheet; null if left out. */
 public class SheetOptions {
 
-    @Parameter(description = "Such as GB18030; detected by default")
+    @Parameter(
+            description =
+                    "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default")
     @QueryParam("encoding")
     String encoding;
 

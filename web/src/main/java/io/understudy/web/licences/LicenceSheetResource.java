@@ -21,14 +21,12 @@ import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.InputStream;
@@ -68,11 +66,10 @@ public class LicenceSheetResource {
                     String kind,
             @Parameter(description = "true: only preview the changes") @QueryParam("dryRun")
                     String dryRun,
-            @BeanParam SheetOptions options,
-            @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language)
+            @BeanParam SheetOptions options)
             throws RefusedException, ServiceException {
         String who = Malformed.flag("dryRun", dryRun) ? "" : Caller.of(security).getName();
-        return imports.run(BuiltInService.LICENCES, kind, file, options, language, who, request);
+        return imports.run(BuiltInService.LICENCES, kind, file, options, who, request);
     }
 
     @GET

@@ -28,7 +28,6 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -36,7 +35,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.InputStream;
@@ -132,11 +130,10 @@ public class PresenceUserResource {
             InputStream file,
             @Parameter(description = "true: only say what would change") @QueryParam("dryRun")
                     String dryRun,
-            @BeanParam SheetOptions options,
-            @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) String language)
+            @BeanParam SheetOptions options)
             throws RefusedException, ServiceException {
         String who = Malformed.flag("dryRun", dryRun) ? "" : Caller.of(caller).getName();
-        return imports.run(BuiltInService.PRESENCE, "users", file, options, language, who, request);
+        return imports.run(BuiltInService.PRESENCE, "users", file, options, who, request);
     }
 
     /** Returns the last imports. */

@@ -439,7 +439,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected by default"
+        description: "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default"
         schema:
           type: "string"
       - name: "columns"
@@ -529,7 +529,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected by default"
+        description: "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default"
         schema:
           type: "string"
       - name: "columns"
@@ -540,10 +540,6 @@ paths:
       - name: "headingRow"
         in: "query"
         description: "The row with the headings, 0 if there are none; left out: detected"
-        schema:
-          type: "string"
-      - name: "Accept-Language"
-        in: "header"
         schema:
           type: "string"
       responses:
@@ -3112,7 +3108,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected by default"
+        description: "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default"
         schema:
           type: "string"
       - name: "columns"
@@ -3197,7 +3193,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected by default"
+        description: "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default"
         schema:
           type: "string"
       - name: "columns"
@@ -3208,10 +3204,6 @@ paths:
       - name: "headingRow"
         in: "query"
         description: "The row with the headings, 0 if there are none; left out: detected"
-        schema:
-          type: "string"
-      - name: "Accept-Language"
-        in: "header"
         schema:
           type: "string"
       responses:
@@ -5289,7 +5281,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected by default"
+        description: "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default"
         schema:
           type: "string"
       - name: "columns"
@@ -5378,7 +5370,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected by default"
+        description: "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default"
         schema:
           type: "string"
       - name: "columns"
@@ -5389,10 +5381,6 @@ paths:
       - name: "headingRow"
         in: "query"
         description: "The row with the headings, 0 if there are none; left out: detected"
-        schema:
-          type: "string"
-      - name: "Accept-Language"
-        in: "header"
         schema:
           type: "string"
       responses:
@@ -6685,7 +6673,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected by default"
+        description: "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default"
         schema:
           type: "string"
       - name: "columns"
@@ -6769,7 +6757,7 @@ paths:
           type: "string"
       - name: "encoding"
         in: "query"
-        description: "Such as GB18030; detected by default"
+        description: "Of a CSV file without a byte order mark, such as GB18030; UTF-8 by default"
         schema:
           type: "string"
       - name: "columns"
@@ -6780,10 +6768,6 @@ paths:
       - name: "headingRow"
         in: "query"
         description: "The row with the headings, 0 if there are none; left out: detected"
-        schema:
-          type: "string"
-      - name: "Accept-Language"
-        in: "header"
         schema:
           type: "string"
       responses:
@@ -15316,6 +15300,10 @@ components:
           items:
             type: "string"
         spreadsheet:
+          type:
+          - "string"
+          - "null"
+        encoding:
           type:
           - "string"
           - "null"

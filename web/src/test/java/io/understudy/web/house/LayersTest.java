@@ -58,14 +58,10 @@ class LayersTest {
     static final ArchRule CORE_IS_PURE =
             classes()
                     .that()
-                    .resideInAnyPackage("io.understudy.core..", "io.understudy.encoding..")
+                    .resideInAnyPackage("io.understudy.core..")
                     .should()
                     .onlyDependOnClassesThat()
-                    .resideInAnyPackage(
-                            "java..",
-                            "io.understudy.core..",
-                            "io.understudy.encoding..",
-                            "io.understudy.text")
+                    .resideInAnyPackage("java..", "io.understudy.core..", "io.understudy.text")
                     .because(
                             "the core decides and touches nothing: put the interface (port) into"
                                     + " core and what needs a library into cluster, host or node");
@@ -74,10 +70,7 @@ class LayersTest {
     static final ArchRule CORE_HAS_NO_THREAD_FILE_OR_SOCKET =
             noClasses()
                     .that()
-                    .resideInAnyPackage(
-                            "io.understudy.core..",
-                            "io.understudy.encoding..",
-                            "io.understudy.text")
+                    .resideInAnyPackage("io.understudy.core..", "io.understudy.text")
                     .should()
                     .dependOnClassesThat(
                             resideInAnyPackage("java.net..", "java.nio..", "java.sql..")

@@ -28,7 +28,7 @@ public class MigrationService {
                 new Migration(configuration.cipher(), configuration.maxUsers(), replace);
         imports.run(
                 BuiltInService.AAA,
-                new ImportRequest("freeradius", "", "", who, "", ""),
+                new ImportRequest("freeradius", "", who, "", ""),
                 upload,
                 migration);
         return migration.report();

@@ -1,8 +1,8 @@
 package io.understudy.ejb.licences.code;
 
 import io.understudy.ejb.licences.LicenceErrors;
-import io.understudy.encoding.ByteSource;
 import io.understudy.part.control.ServiceException;
+import io.understudy.part.sheet.ByteSource;
 import io.understudy.part.sheet.Cells;
 import io.understudy.part.sheet.ColumnChoice;
 import io.understudy.part.sheet.Headings;
@@ -51,7 +51,7 @@ final class CodeText {
             text.add(Objects.toString(typed, ""));
         }
         if (request.spreadsheet() != null) {
-            text.addSpreadsheet(request.spreadsheet());
+            text.addSpreadsheet(request.spreadsheet(), Objects.toString(request.encoding(), ""));
         }
         return List.copyOf(text.codes);
     }
@@ -81,7 +81,7 @@ final class CodeText {
         }
     }
 
-    private void addSpreadsheet(String base64) throws ServiceException {
+    private void addSpreadsheet(String base64, String encoding) throws ServiceException {
         byte[] file;
         try {
             file = Base64.getDecoder().decode(base64.replaceAll("\\s", ""));
@@ -91,8 +91,8 @@ final class CodeText {
         int before = codes.size();
         ByteSource source = () -> new ByteArrayInputStream(file);
         try {
-            if (!addColumn(source, ColumnChoice.parse("", ""))) {
-                addColumn(source, ColumnChoice.parse(COLUMN, "0"));
+            if (!addColumn(source, encoding, ColumnChoice.parse("", ""))) {
+                addColumn(source, encoding, ColumnChoice.parse(COLUMN, "0"));
             }
         } catch (SheetException e) {
             throw e.refusal();
@@ -105,10 +105,10 @@ final class CodeText {
     }
 
     /** Returns false if no heading names the column. */
-    private boolean addColumn(ByteSource file, ColumnChoice choice)
+    private boolean addColumn(ByteSource file, String encoding, ColumnChoice choice)
             throws IOException, SheetException, ServiceException {
         Headings headings = new Headings(SheetSubject.LICENCES, List.of(COLUMN));
-        try (SheetReader reader = SheetReader.open(file, "", "", headings, choice)) {
+        try (SheetReader reader = SheetReader.open(file, encoding, headings, choice)) {
             if (reader.layout().headingRow().isEmpty()) {
                 return false;
             }

@@ -8,4 +8,6 @@ public record RedemptionRequest(
         @Schema(description = "The text of the host file") String hostFile,
         List<String> codes,
         @Schema(description = "A CSV or XLSX file in Base64, with the column 'code' or no headings")
-                String spreadsheet) {}
+                String spreadsheet,
+        @Schema(description = "Of a CSV file without a byte order mark; UTF-8 by default")
+                String encoding) {}

@@ -1,10 +1,10 @@
 package io.understudy.access.https;
 
-import io.understudy.core.config.parse.SavedText;
 import io.understudy.os.files.DurableFile;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.X509Certificates;
 import io.understudy.text.ShellWord;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ record PemFiles(List<X509Certificate> certificates, List<Key> keys) {
             if (Files.size(file) > MAX_FILE_BYTES) {
                 throw new IOException(file + " is too large for a certificate: remove it");
             }
-            String text = SavedText.readAll(Files.readAllBytes(file));
+            String text = TextDecoder.lenient(Files.readAllBytes(file));
             if (!add(file, text, certificates, keys)) {
                 throw new IOException(
                         ("%1$s has no line -----BEGIN ...-----: save it as PEM; for a .p12 or .pfx:"

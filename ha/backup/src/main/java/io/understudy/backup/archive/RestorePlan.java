@@ -100,7 +100,7 @@ public final class RestorePlan {
     private static HostFile changed(HostFile file, Replacements replacements) {
         byte[] content = file.content();
         if (file.path().matches(".*\\.(properties|conf|ya?ml)")) {
-            String text = SavedText.read(content).value().orElse("");
+            String text = SavedText.settings(content).value().orElse("");
             String changed = replacements.apply(text);
             content = changed.equals(text) ? content : changed.getBytes(StandardCharsets.UTF_8);
         }

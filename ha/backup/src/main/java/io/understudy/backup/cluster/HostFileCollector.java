@@ -9,12 +9,12 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.config.parse.Lookalikes;
-import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.service.Probe;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.PhrasedIOException;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -174,7 +174,7 @@ final class HostFileCollector {
         }
         Properties settings = new Properties();
         try {
-            settings.load(new StringReader(SavedText.readAll(Files.readAllBytes(file))));
+            settings.load(new StringReader(TextDecoder.lenient(Files.readAllBytes(file))));
             for (String key : new TreeSet<>(settings.stringPropertyNames())) {
                 if (FILE_KEY.matcher(key).matches()) {
                     addNamed(file, key, settings.getProperty(key));
@@ -190,7 +190,7 @@ final class HostFileCollector {
         for (String name : key.endsWith("-files") ? named.split(",") : new String[] {named}) {
             Path file = settings.resolveSibling(Lookalikes.bare(name));
             if (!name.isBlank() && add(file) && key.equals("radius.proxy-file")) {
-                YamlDocument.parse(SavedText.readAll(Files.readAllBytes(file)))
+                YamlDocument.parse(TextDecoder.lenient(Files.readAllBytes(file)))
                         .value()
                         .ifPresentOrElse(
                                 yaml -> addSecretFiles(file, yaml.tree()),

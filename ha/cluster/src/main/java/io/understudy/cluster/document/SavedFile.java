@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,6 +47,11 @@ public final class SavedFile {
 
     /** Reads a text that comes from elsewhere, like standard input, to its end. */
     public static Checked<String> text(InputStream in) throws IOException {
+        return text(in, SavedText::read);
+    }
+
+    private static Checked<String> text(InputStream in, Function<byte[], Checked<String>> decoder)
+            throws IOException {
         byte[] bytes = in.readNBytes(MOST_BYTES + 1);
         return bytes.length > MOST_BYTES
                 ? Checked.failed(
@@ -54,7 +60,7 @@ public final class SavedFile {
                                         "",
                                         Phrase.of("has-more-bytes", MOST_BYTES),
                                         Phrase.of("name-file"))))
-                : SavedText.read(bytes);
+                : decoder.apply(bytes);
     }
 
     /**
@@ -79,7 +85,10 @@ public final class SavedFile {
      *     text
      */
     public static Checked<Map<String, String>> properties(Path file) throws IOException {
-        Checked<String> text = text(file);
+        Checked<String> text;
+        try (InputStream in = Files.newInputStream(file)) {
+            text = text(in, SavedText::settings);
+        }
         if (!text.isGood()) {
             return Checked.failed(text.problems());
         }

@@ -79,10 +79,10 @@ class SavedFileTest {
     }
 
     @Test
-    void anOlderEncodingIsNamed() throws IOException {
+    void aLegacyEncodingIsRefusedWithItsLine() throws IOException {
         List<Problem> problems = SavedFile.node(saved(NODE, "GB18030"), Map.of()).problems();
         assertEquals("line 6", problems.get(0).field());
-        assertTrue(problems.get(0).problem().toString().contains("GB18030"), problems::toString);
+        assertTrue(problems.get(0).problem().toString().contains("UTF-8"), problems::toString);
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.understudy.host.arbiter;
 
 import io.understudy.core.config.node.ArbiterSettings;
-import io.understudy.core.config.parse.SavedText;
 import io.understudy.text.PhrasedIOException;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ public final class FenceFiles {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MOST_BYTES + 1);
             if (bytes.length <= MOST_BYTES) {
-                return SavedText.readAll(bytes);
+                return TextDecoder.lenient(bytes);
             }
         } catch (IOException e) {
             throw new PhrasedIOException("heard.arbiter.fence-file", file);

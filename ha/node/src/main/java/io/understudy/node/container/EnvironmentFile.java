@@ -55,7 +55,7 @@ public final class EnvironmentFile {
         if (bytes.length > MAX_BYTES) {
             throw new PhrasedIOException("container.file-too-large", file);
         }
-        Checked<String> text = SavedText.read(bytes);
+        Checked<String> text = SavedText.settings(bytes);
         if (!text.isGood()) {
             Problem problem = text.problems().get(0);
             throw new PhrasedIOException(

@@ -9,6 +9,7 @@ import io.understudy.text.Phrase;
  */
 public enum ErrorCode {
     MALFORMED_REQUEST(400),
+    ENCODING_MISMATCH(400),
     UNAUTHENTICATED(401),
     HTTPS_ONLY(403),
     FORBIDDEN(403),

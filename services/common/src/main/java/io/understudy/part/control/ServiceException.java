@@ -20,6 +20,7 @@ public final class ServiceException extends Exception {
     /** The kinds, under names that the console knows too. */
     public enum Kind {
         MALFORMED_REQUEST(400),
+        ENCODING_MISMATCH(400),
         FORBIDDEN(403),
         NOT_FOUND(404),
         NAME_TAKEN(409),

@@ -1,7 +1,7 @@
 package io.understudy.part.settings;
 
-import io.understudy.encoding.EncodingDetector;
 import io.understudy.part.store.PartDatabase;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ public final class PartFile {
             throws IOException {
         Properties properties = new Properties();
         String text =
-                EncodingDetector.unicodeText(Files.readAllBytes(file))
+                TextDecoder.strict(Files.readAllBytes(file))
                         .orElseThrow(
                                 () ->
                                         new IllegalArgumentException(

@@ -15,8 +15,12 @@ public final class SheetException extends Exception {
      * @param values for {@code {0}}, {@code {1}} and so on
      */
     SheetException(String key, Object... values) {
+        this(ServiceException.Kind.MALFORMED_REQUEST, key, values);
+    }
+
+    SheetException(ServiceException.Kind kind, String key, Object... values) {
         super(key + " " + Arrays.asList(values));
-        this.refusal = new ServiceException(ServiceException.Kind.MALFORMED_REQUEST, key, values);
+        this.refusal = new ServiceException(kind, key, values);
     }
 
     /** Returns what people are told. */

@@ -1,6 +1,5 @@
 package io.understudy.part.sheet;
 
-import io.understudy.encoding.ByteSource;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,16 +60,11 @@ public final class SheetReader implements Closeable {
     /**
      * Opens a file and reads its headings.
      *
-     * @param encoding chosen by the user; empty to detect it
-     * @param language of the user, which decides between encodings that fit equally well
+     * @param encoding chosen by the user; empty for UTF-8. A byte order mark overrides it
      * @throws SheetException if it is not a table, or the choice does not fit it
      */
     public static SheetReader open(
-            ByteSource file,
-            String encoding,
-            String language,
-            Headings headings,
-            ColumnChoice choice)
+            ByteSource file, String encoding, Headings headings, ColumnChoice choice)
             throws IOException, SheetException {
         byte[] signature;
         try (InputStream start = file.open()) {
@@ -85,7 +79,7 @@ public final class SheetReader implements Closeable {
         SheetLines lines =
                 Workbook.is(signature)
                         ? new Workbook(file, line -> namesRequiredField(line, headings))
-                        : new TextSheet(file, encoding, language);
+                        : new TextSheet(file, encoding);
         try {
             return new SheetReader(lines, headings, choice);
         } catch (IOException | SheetException e) {

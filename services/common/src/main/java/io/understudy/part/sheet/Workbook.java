@@ -1,6 +1,5 @@
 package io.understudy.part.sheet;
 
-import io.understudy.encoding.ByteSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;

@@ -30,10 +30,9 @@ class SheetReaderTest {
 
     private record Table(SheetLayout layout, List<Entry> entries) {}
 
-    private static Table read(byte[] file, String language) throws Exception {
+    private static Table read(byte[] file, String encoding) throws Exception {
         try (SheetReader reader =
-                SheetReader.open(
-                        () -> new ByteArrayInputStream(file), "", language, FIELDS, AUTO)) {
+                SheetReader.open(() -> new ByteArrayInputStream(file), encoding, FIELDS, AUTO)) {
             List<Entry> entries = new ArrayList<>();
             for (var entry = reader.next(); entry.isPresent(); entry = reader.next()) {
                 entries.add(entry.get());
@@ -43,11 +42,11 @@ class SheetReaderTest {
     }
 
     private static String refusal(byte[] file) {
-        return assertThrows(SheetException.class, () -> read(file, "en")).getMessage();
+        return assertThrows(SheetException.class, () -> read(file, "")).getMessage();
     }
 
-    private static Table read(String text, String charset, String language) throws Exception {
-        return read(text.getBytes(Charset.forName(charset)), language);
+    private static Table read(String text, String charset, String encoding) throws Exception {
+        return read(text.getBytes(Charset.forName(charset)), encoding);
     }
 
     /** Names and headings as people write them there; the mark is what Excel writes first. */
@@ -55,19 +54,19 @@ class SheetReaderTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "GB18030; zh-CN; GB18030; '用户名,密码,备注'; '王小明,secret,三楼会议室'",
-                "x-windows-950; zh-TW; Big5; '使用者名稱,密碼,備註'; '王小明,secret,三樓會議室'",
-                "x-windows-949; ko; EUC-KR; '사용자 이름,비밀번호,비고'; '김민준,secret,회의실'",
-                "windows-31j; ja; Shift_JIS; 'ユーザー名,パスワード,備考'; '山田太郎,secret,会議室'",
-                "UTF-8; ko; UTF-8; '\ufeff用户名,密码,备注'; '王小明,secret,三楼'",
-                "UTF-8; en; UTF-8; 'User name;Password;Note'; 'jürgen;secret;café'",
-                "UTF-16LE; ja; UTF-16LE; '\ufeffユーザー名\tパスワード\t備考'; '山田太郎\tsecret\t会議室'",
-                "windows-1252; en; windows-1252; 'user,password,note'; 'jürgen,secret,café'"
+                "GB18030; GB18030; GB18030; '用户名,密码,备注'; '王小明,secret,三楼会议室'",
+                "x-windows-950; Big5; Big5; '使用者名稱,密碼,備註'; '王恒碁,secret,三樓會議室'",
+                "x-windows-949; EUC-KR; EUC-KR; '사용자 이름,비밀번호,비고'; '김똠방,secret,회의실'",
+                "windows-31j; Shift_JIS; Shift_JIS; 'ユーザー名,パスワード,備考'; '髙橋太郎,secret,会議室①'",
+                "UTF-8; EUC-KR; UTF-8; '\ufeff用户名,密码,备注'; '王小明,secret,三楼'",
+                "UTF-8; ''; UTF-8; 'User name;Password;Note'; 'jürgen;secret;café'",
+                "UTF-16LE; ''; UTF-16LE; '\ufeffユーザー名\tパスワード\t備考'; '山田太郎\tsecret\t会議室'",
+                "windows-1252; windows-1252; windows-1252; 'user,password,note'; 'jürgen,secret,café'"
             })
     void aTableIsReadInTheEncodingThatItsProgramWrote(
-            String charset, String language, String encoding, String head, String row)
+            String charset, String named, String encoding, String head, String row)
             throws Exception {
-        Table sheet = read(head + "\r\n" + row + "\r\n", charset, language);
+        Table sheet = read(head + "\r\n" + row + "\r\n", charset, named);
         assertEquals(encoding, sheet.layout().encoding());
         assertEquals(List.of("name", "password", "note"), sheet.layout().mapping().fields());
         String[] cells = row.split("[,;\t]");
@@ -77,13 +76,29 @@ class SheetReaderTest {
     }
 
     @Test
+    void oneInvalidByteRefusesTheWholeFile() {
+        String rows = "name,note\n" + "ann,x\n".repeat(50_000) + "bob,café\n";
+        byte[] legacy = rows.getBytes(StandardCharsets.ISO_8859_1);
+        assertEquals("sheet-encoding-other [UTF-8]", refusal(legacy));
+        assertEquals(
+                "sheet-encoding-other [Shift_JIS]",
+                assertThrows(SheetException.class, () -> read(legacy, "Shift_JIS")).getMessage());
+        assertEquals(
+                "sheet-encoding-unknown [ANSI]",
+                assertThrows(SheetException.class, () -> read(legacy, "ANSI")).getMessage());
+
+        byte[] marked = ("\u00ef\u00bb\u00bf" + rows).getBytes(StandardCharsets.ISO_8859_1);
+        assertEquals("sheet-encoding-broken [UTF-8]", refusal(marked));
+    }
+
+    @Test
     void titlesEmptyRowsAndStrangeColumnsDoNoHarm() throws Exception {
         Table sheet =
                 read(
                         "Guests of May,,\r\n,,\r\nName,Room,Group\r\nann,12,staff\r\n,,\r\n"
                                 + "\"bob, jr\",13\r\n'=cmd,14,x\r\n",
                         "UTF-8",
-                        "en");
+                        "");
         assertEquals(List.of("Room"), sheet.layout().mapping().ignored());
         assertEquals(
                 List.of(
@@ -106,7 +121,7 @@ class SheetReaderTest {
                         + cell.formatted("A3", "山田太郎")
                         + "<c r=\"B3\"><v>12345678</v></c><c r=\"C3\""
                         + " s=\"1\"><v>46387</v></c></row>";
-        Table read = read(workbook(sheet), "ja");
+        Table read = read(workbook(sheet), "Big5");
         assertEquals("xlsx", read.layout().encoding());
         assertEquals(
                 List.of(
@@ -132,7 +147,7 @@ class SheetReaderTest {
                 workbook(
                         row.formatted(1, "填表说明"),
                         row.formatted(1, "用户名") + row.formatted(2, "ann"));
-        assertEquals(List.of(entry(2, Map.of("name", "ann"))), read(file, "en").entries());
+        assertEquals(List.of(entry(2, Map.of("name", "ann"))), read(file, "").entries());
     }
 
     private static byte[] workbook(String rows) throws Exception {
@@ -206,14 +221,14 @@ class SheetReaderTest {
     void aPasswordIsTakenAsItIs() throws Exception {
         assertEquals(
                 Map.of("name", "=ann", "password", "'=x"),
-                read("name,password\n'=ann,'=x\n", "UTF-8", "en").entries().get(0).cells());
+                read("name,password\n'=ann,'=x\n", "UTF-8", "").entries().get(0).cells());
     }
 
     @Test
     void emptyRowsTakeNoPlaceOfOthers() throws Exception {
         String table = "name,note\n" + ",\n".repeat(500) + "ann,x\n".repeat(SheetReader.MAX_ROWS);
-        assertEquals(SheetReader.MAX_ROWS, read(table, "UTF-8", "en").entries().size());
-        assertThrows(SheetException.class, () -> read(table + "bob,x\n", "UTF-8", "en"));
+        assertEquals(SheetReader.MAX_ROWS, read(table, "UTF-8", "").entries().size());
+        assertThrows(SheetException.class, () -> read(table + "bob,x\n", "UTF-8", ""));
     }
 
     @ParameterizedTest
@@ -258,10 +273,10 @@ class SheetReaderTest {
 
     @Test
     void anEmptyFileIsRefusedAndAShortOneIsRead() throws Exception {
-        SheetException refused = assertThrows(SheetException.class, () -> read("", "UTF-8", "en"));
+        SheetException refused = assertThrows(SheetException.class, () -> read("", "UTF-8", ""));
         assertEquals("sheet-empty []", refused.getMessage());
         assertEquals(
-                List.of(entry(2, Map.of("name", "a"))), read("name\na", "UTF-8", "en").entries());
+                List.of(entry(2, Map.of("name", "a"))), read("name\na", "UTF-8", "").entries());
     }
 
     private static Entry entry(int row, Map<String, String> cells) {
@@ -280,7 +295,7 @@ class SheetReaderTest {
                 """;
         assertEquals(
                 List.of("000123", "202600000000", "1.10101E+17", "#N/A"),
-                read(workbook(sheet), "en").entries().stream()
+                read(workbook(sheet), "").entries().stream()
                         .map(entry -> entry.cells().get("name"))
                         .toList());
     }
@@ -295,26 +310,26 @@ class SheetReaderTest {
                         entry(2, Map.of("name", "ann", "password", "Birch-41q", "groups", "staff")),
                         entry(3, Map.of("name", "bob", "password", " b ", "groups", "x")),
                         entry(5, Map.of("name", "007", "password", "", "groups", ""))),
-                read(table, "UTF-8", "en").entries());
+                read(table, "UTF-8", "").entries());
     }
 
     @Test
     void aDecomposedAccentMakesNoOtherGroup() throws Exception {
         assertEquals(
                 List.of(entry(2, Map.of("name", "ann", "groups", "caf\u00e9"))),
-                read("name,group\nann,cafe\u0301\n", "UTF-8", "en").entries());
+                read("name,group\nann,cafe\u0301\n", "UTF-8", "").entries());
     }
 
     @Test
     void aTitleThatIsAlsoAHeadingIsSkipped() throws Exception {
         assertEquals(
                 List.of(entry(3, Map.of("name", "ann", "password", "x"))),
-                read("Account\nuser,password\nann,x\n", "UTF-8", "en").entries());
+                read("Account\nuser,password\nann,x\n", "UTF-8", "").entries());
     }
 
     @Test
     void aFirstRowThatMayHoldAPasswordIsNotShownAsHeadings() throws Exception {
-        Table sheet = read("ann,Birch-41q\r\nbob,Cedar-52r\r\n", "UTF-8", "en");
+        Table sheet = read("ann,Birch-41q\r\nbob,Cedar-52r\r\n", "UTF-8", "");
         assertFalse(sheet.layout().isMapped());
         assertEquals(2, sheet.layout().mapping().columns().size());
         assertFalse(sheet.toString().contains("Birch"), sheet::toString);

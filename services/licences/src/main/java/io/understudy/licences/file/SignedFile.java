@@ -13,11 +13,10 @@ import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.ECKey;
-import io.understudy.encoding.EncodingDetector;
 import io.understudy.json.Json;
 import io.understudy.licences.view.LicenceFile;
 import io.understudy.part.control.ServiceException;
-import java.nio.charset.StandardCharsets;
+import io.understudy.text.TextDecoder;
 import java.text.ParseException;
 import java.util.Collection;
 import java.util.List;
@@ -88,9 +87,7 @@ public record SignedFile(SignedKind kind, String signer, String json) {
      * @param wanted the kinds that mean something here
      */
     public static SignedFile read(byte[] file, SignedKind... wanted) throws ServiceException {
-        String text =
-                EncodingDetector.unicodeText(file)
-                        .orElseGet(() -> new String(file, StandardCharsets.ISO_8859_1));
+        String text = TextDecoder.lenient(file);
         int begins = text.indexOf(BEGIN);
         if (begins < 0) {
             throw new ServiceException(

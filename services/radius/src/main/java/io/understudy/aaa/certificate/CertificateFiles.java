@@ -1,11 +1,10 @@
 package io.understudy.aaa.certificate;
 
-import io.understudy.encoding.EncodingDetector;
 import io.understudy.pki.PemBlock;
 import io.understudy.pki.PrivateKeys;
 import io.understudy.pki.X509Certificates;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -91,9 +90,7 @@ public final class CertificateFiles {
     }
 
     private static List<PemBlock> blocks(byte[] content, String label) {
-        String text =
-                EncodingDetector.unicodeText(content)
-                        .orElseGet(() -> new String(content, StandardCharsets.ISO_8859_1));
+        String text = TextDecoder.lenient(content);
         return PemBlock.findAll(text).stream()
                 .filter(block -> block.label().endsWith(label))
                 .toList();

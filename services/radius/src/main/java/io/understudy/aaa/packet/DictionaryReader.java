@@ -2,9 +2,8 @@ package io.understudy.aaa.packet;
 
 import io.understudy.aaa.packet.Dictionary.Kind;
 import io.understudy.aaa.packet.DictionaryTable.Vendor;
-import io.understudy.encoding.EncodingDetector;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ final class DictionaryReader {
     private static final int MAX_FILES = 1_000;
     private static final int MAX_ERRORS = 20;
 
+    private static final System.Logger LOG = System.getLogger(DictionaryReader.class.getName());
     private static final Pattern FORMAT = Pattern.compile("format=([124]),([012])(,c)?");
     private static final Pattern EXTENDED = Pattern.compile("(24[1-4])\\.(\\d{1,3})");
     private static final Pattern IGNORED_FILE =
@@ -112,12 +112,8 @@ final class DictionaryReader {
                                 + " regular files of up to 4 MB");
                 return;
             }
-            byte[] bytes = Files.readAllBytes(file);
             // Definitions are ASCII, so the legacy encoding of comments does not matter.
-            parse(
-                    file,
-                    EncodingDetector.unicodeText(bytes)
-                            .orElseGet(() -> new String(bytes, StandardCharsets.ISO_8859_1)));
+            parse(file, TextDecoder.lenient(Files.readAllBytes(file)));
         } catch (IOException e) {
             error(file + " cannot be read: check that it exists, and its permissions");
         }
@@ -128,6 +124,13 @@ final class DictionaryReader {
         int number = 0;
         for (String content : text.lines().toList()) {
             Line line = new Line(file, ++number, words(content));
+            if (line.words().stream().anyMatch(word -> word.contains("\uFFFD"))) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0}, line {1}: a name is not UTF-8; save the file as UTF-8",
+                        file,
+                        number);
+            }
             if (!line.words().isEmpty()) {
                 attempt(line, () -> apply(line, scope));
             }

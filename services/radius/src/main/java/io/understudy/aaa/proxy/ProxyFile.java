@@ -8,7 +8,7 @@ import io.understudy.aaa.proxy.ProxySettings.Route;
 import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecSettings;
 import io.understudy.aaa.settings.RadiusKeys;
-import io.understudy.encoding.EncodingDetector;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ public final class ProxyFile {
 
     private static String text(Path file) {
         try {
-            return EncodingDetector.unicodeText(Files.readAllBytes(file))
+            return TextDecoder.strict(Files.readAllBytes(file))
                     .orElseThrow(() -> new IllegalArgumentException("save " + file + " as UTF-8"));
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " is missing or unreadable", e);

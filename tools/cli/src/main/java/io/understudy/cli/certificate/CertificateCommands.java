@@ -10,6 +10,7 @@ import io.understudy.cli.text.Columns;
 import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.view.CertificateView;
 import io.understudy.core.view.InstalledView;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -108,7 +109,7 @@ public final class CertificateCommands extends CommandGroup {
         for (Path file : files) {
             byte[] content = read(file, "certificates.unreadable");
             if (!isBinary(content)) {
-                pem.append(SavedText.readAll(content)).append('\n');
+                pem.append(TextDecoder.lenient(content)).append('\n');
             } else if (body.put("pkcs12", Base64.getEncoder().encodeToString(content)) != null) {
                 throw console.failure(ExitCode.USAGE, "certificates.two-binary", file);
             }

@@ -5,8 +5,8 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.text.Wrapping;
 import io.understudy.cluster.document.YamlDocument;
-import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.copy.DbmanFile;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ public final class ImportCommand implements Callable<Integer> {
     private String text() {
         try {
             if (Files.size(file) <= (long) BYTES * DbmanFile.MOST_CHARACTERS) {
-                String text = SavedText.readAll(Files.readAllBytes(file));
+                String text = TextDecoder.lenient(Files.readAllBytes(file));
                 if (text.length() <= DbmanFile.MOST_CHARACTERS) {
                     return text;
                 }

@@ -8,10 +8,9 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.NodeOptions;
 import io.understudy.cli.remote.RestPath;
-import io.understudy.encoding.EncodingDetector;
 import io.understudy.os.files.DurableFile;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -188,16 +187,7 @@ final class CodeCommands extends CommandGroup {
         files.requireWritable(directory);
         byte[] host = files.read(hostFile);
         ObjectNode request =
-                NodeClient.JSON
-                        .createObjectNode()
-                        .put(
-                                "hostFile",
-                                EncodingDetector.unicodeText(host)
-                                        .orElseGet(
-                                                () ->
-                                                        new String(
-                                                                host,
-                                                                StandardCharsets.ISO_8859_1)));
+                NodeClient.JSON.createObjectNode().put("hostFile", TextDecoder.lenient(host));
         if (codes != null) {
             request.put("spreadsheet", Base64.getEncoder().encodeToString(files.read(codes)));
         }

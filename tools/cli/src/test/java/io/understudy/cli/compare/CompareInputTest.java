@@ -171,7 +171,7 @@ class CompareInputTest {
                         ("User-Name = ann" + ", NAS-Port = 1".repeat(50)).getBytes(UTF_8),
                         "longer than 128 bytes",
                         ("User-Name = a, User-Password = " + "hunter2".repeat(19)).getBytes(UTF_8),
-                        "iconv -f GB",
+                        "iconv -f ENCODING",
                         "User-Name = \"张三是我们学校的老师\"\n".getBytes(Charset.forName("GBK")));
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             assertEquals(ExitCode.FAILED, compare(file.getValue(), Map.of()));

@@ -53,6 +53,6 @@ class NodeSetupTest {
                         Failure.class,
                         () -> read(FILE + "data.directory=/srv/数据", Charset.forName("GB18030")));
         assertTrue(failure.details().get(0).startsWith("line 8 "), failure.details()::toString);
-        assertTrue(failure.details().get(0).contains("GB18030"), failure.details()::toString);
+        assertTrue(failure.details().get(0).contains("UTF-8"), failure.details()::toString);
     }
 }

@@ -1,7 +1,8 @@
 package io.understudy.cli.freeradius;
 
-import io.understudy.encoding.TextEncoding;
+import io.understudy.text.TextDecoder;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -145,8 +146,7 @@ final class SourceDatabase {
     private static String decode(byte[] bytes) {
         return bytes == null
                 ? ""
-                : TextEncoding.UTF_8
-                        .decode(bytes)
+                : TextDecoder.strict(bytes, StandardCharsets.UTF_8)
                         .orElseGet(() -> new String(bytes, MARIADB_LATIN1));
     }
 }

@@ -1,7 +1,7 @@
 package io.understudy.cli.keepalived;
 
 import io.understudy.cluster.document.SavedFile;
-import io.understudy.core.config.parse.SavedText;
+import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ final class ConfigReader {
                 throw new ConfigException("large", file);
             }
             // Comments may be in any encoding; the parser refuses undecodable text elsewhere.
-            return SavedText.readAll(bytes);
+            return TextDecoder.lenient(bytes);
         } catch (IOException e) {
             throw new ConfigException("unreadable", file, e);
         }

@@ -1,53 +1,32 @@
 package io.understudy.core.config.parse;
 
-import io.understudy.encoding.EncodingDetector;
-import io.understudy.encoding.TextEncoding;
 import io.understudy.text.Phrase;
+import io.understudy.text.TextDecoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
+import java.util.regex.Pattern;
 
-/**
- * Text out of the bytes that a person's editor saved. UTF-8 is read, and what a byte order mark or
- * the bytes themselves show to be UTF-16 or UTF-32. The older encodings cannot be told from one
- * another with certainty, and a name misread would be worse than a question: such text is refused
- * by the name of the likely encoding, unless only comments have it.
- */
+/** Reads configuration files, passwords and secrets with {@link TextDecoder}. */
 public final class SavedText {
 
     private static final String MARK = "\uFEFF";
+    private static final char INVALID = '\uFFFD';
 
-    private static final int MAX_SUGGESTED_ENCODINGS = 2;
-
-    /** With one of these a line begins that is a comment, in one kind of file or another. */
-    private static final String COMMENT = "#;!";
+    private static final Pattern INVALID_COMMENT =
+            Pattern.compile("(?<![^\\r\\n])[ \\t\\f]*([#;!])[^\\r\\n\uFFFD]*\uFFFD[^\\r\\n]*");
 
     private SavedText() {}
 
     /**
      * Reads the bytes of a file.
      *
-     * @return the text without its byte order mark, or the one problem that names the encoding
+     * @return the text without its byte order mark, or the one problem that names the invalid line
      */
     public static Checked<String> read(byte[] bytes) {
-        Optional<TextEncoding> unicode = EncodingDetector.byFirstCharacter(bytes);
-        if (unicode.isPresent()) {
-            return unicode.get()
-                    .decode(bytes)
-                    .map(Checked::of)
-                    .orElseGet(() -> refused(Phrase.of("ends-otherwise", unicode.get().label())));
-        }
-        Optional<String> text = TextEncoding.UTF_8.decode(bytes);
-        if (text.isPresent()) {
-            return text.get().indexOf('\0') < 0
-                    ? Checked.of(text.get())
-                    : refused(Phrase.of("has-zeros"));
-        }
-        int line = foreignLine(bytes);
-        return line == 0
-                ? Checked.of(new String(bytes, StandardCharsets.UTF_8))
-                : Checked.failed(List.of(foreign(bytes, line)));
+        return TextDecoder.strict(bytes)
+                .map(text -> withoutNulls(bytes, text))
+                .orElseGet(() -> invalid(bytes, TextDecoder.lenient(bytes)));
     }
 
     /**
@@ -56,21 +35,25 @@ public final class SavedText {
      * @return the text, or the one problem that not all of it is in that encoding
      */
     public static Checked<String> read(byte[] bytes, Charset named) {
-        if (EncodingDetector.byFirstCharacter(bytes).isPresent()
-                || named.equals(StandardCharsets.UTF_8)) {
+        if (TextDecoder.declared(bytes).isPresent() || named.equals(StandardCharsets.UTF_8)) {
             return read(bytes);
         }
-        return TextEncoding.decode(bytes, named)
+        return TextDecoder.strict(bytes, named)
                 .map(Checked::of)
-                .orElseGet(() -> refused(Phrase.of("not-in-encoding", named)));
+                .orElseGet(() -> refused("", Phrase.of("not-in-encoding", named), "save"));
     }
 
     /**
-     * Reads the bytes of a file of which only names and numbers matter: letters of an older
-     * encoding become {@code U+FFFD}, and the rest stays.
+     * Reads a file of keys and values that a member needs in order to start. Comment lines with
+     * invalid bytes are emptied, because a comment must not keep a site down.
      */
-    public static String readAll(byte[] bytes) {
-        return read(bytes).value().orElseGet(() -> new String(bytes, StandardCharsets.UTF_8));
+    public static Checked<String> settings(byte[] bytes) {
+        Checked<String> strict = read(bytes);
+        if (strict.isGood()) {
+            return strict;
+        }
+        String text = INVALID_COMMENT.matcher(TextDecoder.lenient(bytes)).replaceAll("$1");
+        return text.indexOf(INVALID) < 0 ? withoutNulls(bytes, text) : invalid(bytes, text);
     }
 
     /**
@@ -79,10 +62,6 @@ public final class SavedText {
      * @return the password, empty for an empty file; or the one problem, which says nothing of it
      */
     public static Checked<String> password(byte[] bytes) {
-        if (EncodingDetector.byFirstCharacter(bytes).isEmpty()
-                && TextEncoding.UTF_8.decode(bytes).isEmpty()) {
-            return Checked.failed(List.of(foreign(bytes, 1)));
-        }
         Checked<String> text = read(bytes);
         return text.isGood()
                 ? Checked.of(text.orThrow().lines().findFirst().orElse("").stripTrailing())
@@ -95,52 +74,28 @@ public final class SavedText {
      * random bytes stay as they are.
      */
     public static byte[] secret(byte[] bytes) {
-        return EncodingDetector.byFirstCharacter(bytes)
-                .flatMap(encoding -> encoding.decode(bytes))
+        return TextDecoder.declared(bytes)
+                .flatMap(charset -> TextDecoder.strict(bytes, charset))
                 .map(text -> text.replace(MARK, "").strip())
                 .filter(text -> text.chars().allMatch(c -> c >= ' ' && c < 0x7f))
                 .orElseGet(() -> new String(bytes, StandardCharsets.ISO_8859_1).strip())
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /**
-     * Returns the first line, counted from 1, that is neither UTF-8 nor a comment; 0 if there is
-     * none. No letter of an older encoding has a byte that ends a line.
-     */
-    private static int foreignLine(byte[] bytes) {
-        String[] lines = new String(bytes, StandardCharsets.ISO_8859_1).split("\r\n|\r|\n");
-        for (int i = 0; i < lines.length; i++) {
-            String line = lines[i].strip();
-            boolean comment = !line.isEmpty() && COMMENT.indexOf(line.charAt(0)) >= 0;
-            byte[] own = lines[i].getBytes(StandardCharsets.ISO_8859_1);
-            if (!comment && TextEncoding.UTF_8.decode(own).isEmpty()) {
-                return i + 1;
-            }
-        }
-        return 0;
+    private static Checked<String> withoutNulls(byte[] bytes, String text) {
+        return text.indexOf('\0') < 0 || TextDecoder.declared(bytes).isPresent()
+                ? Checked.of(text)
+                : refused("", Phrase.of("has-zeros"), "save");
     }
 
-    private static Checked<String> refused(Phrase problem) {
-        return Checked.failed(List.of(new Problem("", problem, Phrase.of("save"))));
+    private static Checked<String> invalid(byte[] bytes, String lenient) {
+        String line = "line " + lenient.substring(0, lenient.indexOf(INVALID) + 1).lines().count();
+        return TextDecoder.declared(bytes)
+                .map(charset -> refused(line, Phrase.of("ends-otherwise", charset), "save"))
+                .orElseGet(() -> refused(line, Phrase.of("foreign-letters"), "save-or-convert"));
     }
 
-    private static Problem foreign(byte[] bytes, int line) {
-        List<String> likely =
-                EncodingDetector.likelyLegacy(bytes).stream()
-                        .limit(MAX_SUGGESTED_ENCODINGS)
-                        .map(TextEncoding::label)
-                        .toList();
-        return new Problem(
-                "line " + line,
-                likely.isEmpty()
-                        ? Phrase.of("foreign-letters")
-                        : likely.size() == 1
-                                ? Phrase.of("likely-in", likely.get(0))
-                                : Phrase.of("likely-in-one-of", likely.toArray()),
-                likely.isEmpty()
-                        ? Phrase.of("save")
-                        : Phrase.of(
-                                "save-or-run",
-                                "iconv -f " + likely.get(0) + " -t UTF-8 OLD > NEW"));
+    private static Checked<String> refused(String where, Phrase problem, String nextStep) {
+        return Checked.failed(List.of(new Problem(where, problem, Phrase.of(nextStep))));
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,33 +32,24 @@ class SavedTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "GB18030, 校园网管, in GB18030",
-        "GB18030, 主机配置, in GB18030",
-        "Big5, 校園網管, in Big5",
-        "Big5, 備份, in Big5",
-        "EUC-KR, 캠퍼스, in EUC-KR or GB18030",
-        "EUC-KR, 네트워크 관리, in EUC-KR or GB18030",
-        "Shift_JIS, キャンパス, in Shift_JIS",
-        "Shift_JIS, 校内網, in Shift_JIS",
-        "EUC-JP, 認証サービス, in EUC-JP",
-        "ISO-8859-1, Universität, in windows-1252",
-    })
-    void anOlderEncodingIsNamedWithTheLineAndTheWayOut(String encoding, String text, String said) {
-        byte[] saved = ("group: campus\ndescription: " + text).getBytes(Charset.forName(encoding));
-        Problem problem = SavedText.read(saved).problems().get(0);
-        assertEquals("line 2", problem.field());
-        assertTrue(problem.problem().toString().endsWith(said), problem::sentence);
-        String first = said.split(" ")[1];
-        assertTrue(
-                problem.mend().toString().contains("iconv -f " + first + " "), problem::sentence);
+    @CsvSource({"GB18030, 校园网管", "Big5, 備份", "EUC-KR, 캠퍼스", "Shift_JIS, 校内網", "ISO-8859-1, Ü"})
+    void aLegacyEncodingIsRefusedWithItsLineAndTheNextStep(String encoding, String text) {
+        byte[] saved = ("a: b\r\n\r\n" + text + ": c\r\n").getBytes(Charset.forName(encoding));
+        for (Checked<String> read : List.of(SavedText.read(saved), SavedText.settings(saved))) {
+            Problem problem = read.problems().get(0);
+            assertEquals("line 3", problem.field());
+            assertTrue(problem.sentence().contains("iconv -f ENCODING"), problem::sentence);
+        }
     }
 
     @Test
-    void commentsMayBeInAnyEncoding() {
-        byte[] saved = "  # 主机配置\r\nBackupTime = 4\r\n".getBytes(Charset.forName("GB18030"));
-        String read = SavedText.read(saved).orThrow();
-        assertEquals("BackupTime = 4", read.lines().toList().get(1));
+    void onlySettingsMayHaveCommentsInALegacyEncoding() {
+        byte[] saved = "  # 主机配置\r\na = 4\r\n!备份".getBytes(Charset.forName("GB18030"));
+        assertEquals("#\r\na = 4\r\n!", SavedText.settings(saved).orThrow());
+        assertEquals("line 1", SavedText.read(saved).problems().get(0).field());
+
+        byte[] inValue = "a = 4 # 主机配置".getBytes(Charset.forName("GB18030"));
+        assertFalse(SavedText.settings(inValue).isGood());
     }
 
     @Test
@@ -93,7 +85,7 @@ class SavedTextTest {
     void aPasswordInAnOlderEncodingIsRefusedAndNotTold() {
         byte[] saved = "#geheim密码".getBytes(Charset.forName("GB18030"));
         String said = SavedText.password(saved).problems().get(0).sentence();
-        assertTrue(said.contains("GB18030"), said);
+        assertTrue(said.contains("UTF-8"), said);
         assertFalse(said.contains("geheim"), said);
     }
 }

@@ -1,4 +1,4 @@
-package io.understudy.encoding;
+package io.understudy.part.sheet;
 
 import java.io.IOException;
 import java.io.InputStream;

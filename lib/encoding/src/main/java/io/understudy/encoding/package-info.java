@@ -1,2 +1,0 @@
-/** Detection and strict decoding of character encodings. */
-package io.understudy.encoding;
