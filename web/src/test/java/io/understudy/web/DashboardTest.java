@@ -16,7 +16,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.MoveView;
 import io.understudy.json.Json;
 import io.understudy.node.availability.AvailabilityHistory;
-import io.understudy.text.LegacyMessages;
+import io.understudy.text.Phrase;
 import io.understudy.web.browser.Browser;
 import io.understudy.web.node.Pair;
 import io.understudy.web.node.RememberingNode;
@@ -67,7 +67,7 @@ class DashboardTest {
         ClusterView view = node.view();
         node.availability.sampleLag(view);
         node.availability.verified(
-                Optional.of(NMS), "tickets 7", Optional.of(LegacyMessages.parse(problem)));
+                Optional.of(NMS), "tickets 7", Optional.of(Phrase.plain(problem)));
     }
 
     @Test

@@ -16,7 +16,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import io.understudy.text.EnglishInJson;
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -118,13 +117,11 @@ final class SentenceModule extends SimpleModule {
             }
         }
 
-        /**
-         * A released version sends no code, and a newer one may send a code that is unknown here.
-         */
+        /** Stored data may have no code, and a newer version may send one that is unknown here. */
         private static Phrase phrase(String english, JsonNode coded, DeserializationContext context)
                 throws IOException {
             if (coded == null || coded.isNull()) {
-                return LegacyMessages.parse(english);
+                return Phrase.plain(english);
             }
             Phrase phrase = context.readTreeAsValue(coded, Phrase.class);
             return phrase.known() ? phrase : Phrase.plain(english);

@@ -32,10 +32,9 @@ class SentenceModuleTest {
     }
 
     @Test
-    void theEnglishOfAReleasedVersionIsRecognised() throws IOException {
+    void storedEnglishWithoutACodeIsShownAsItIs() throws IOException {
         assertEquals(
-                EXIT.in(Locale.CHINA),
-                read("{\"problem\": \"" + ENGLISH + "\"}").problem().in(Locale.CHINA));
+                ENGLISH, read("{\"problem\": \"" + ENGLISH + "\"}").problem().in(Locale.CHINA));
     }
 
     @Test

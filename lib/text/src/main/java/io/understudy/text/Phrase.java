@@ -58,7 +58,7 @@ public record Phrase(String key, List<Object> values) {
 
     /**
      * Returns words that are the same in every language: names of keys, or what another program or
-     * an older node says.
+     * stored data says.
      */
     public static Phrase plain(String words) {
         return of("plain", words);
@@ -143,7 +143,7 @@ public record Phrase(String key, List<Object> values) {
                                 join(key, parts.subList(half, parts.size())).orElseThrow()));
     }
 
-    /** Returns named values as English texts, for programs and for released versions. */
+    /** Returns named values as English texts, for programs. */
     public static Map<String, String> english(Map<String, ?> named) {
         Map<String, String> texts = new LinkedHashMap<>();
         named.forEach((name, value) -> texts.put(name, String.valueOf(value)));

@@ -92,10 +92,9 @@ final class SchemaTrial implements AutoCloseable {
     /** On the wire: by database, what went wrong; empty text: nothing. */
     private record Outcome(Map<String, String> problems, Map<String, Phrase> messages) {
 
-        /** A released version sends only English. */
         Map<String, Phrase> coded() {
             Map<String, Phrase> all = new LinkedHashMap<>();
-            Phrase.merged(problems, messages == null ? Map.of() : messages)
+            Phrase.merged(problems, messages)
                     .forEach(
                             (database, why) ->
                                     all.put(

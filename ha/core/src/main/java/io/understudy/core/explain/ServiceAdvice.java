@@ -41,15 +41,13 @@ public final class ServiceAdvice {
                 || ServiceEnd.in(problem).flatMap(ServiceEnd::signal).equals(Optional.of(SIGKILL));
     }
 
-    /** Returns the path of a key that decrypts nothing. The second code is of earlier releases. */
+    /** Returns the path of a key that decrypts nothing. */
     static Optional<Object> wrongKeyFile(Phrase problem) {
-        return problem.find("heard.health-bad-key")
-                .or(() -> problem.find("heard.health-wrong-key"))
-                .map(found -> found.values().get(0));
+        return problem.find("heard.health-bad-key").map(found -> found.values().get(0));
     }
 
     static boolean keysDiffer(Phrase problem) {
-        return has(problem, "heard.health-other-key", "heard.health-key-differs");
+        return has(problem, "heard.health-other-key");
     }
 
     static boolean isStarting(Phrase problem) {

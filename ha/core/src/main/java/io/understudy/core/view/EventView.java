@@ -1,6 +1,5 @@
 package io.understudy.core.view;
 
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.util.Map;
 
@@ -41,10 +40,10 @@ public record EventView(
         this(number, time, node, instance, severity, code, details, message, Map.of());
     }
 
-    /** An event that a released version has stored has only English. */
+    /** An event that was stored before 1.0 has only English. */
     @Override
     public Map<String, Phrase> messages() {
-        return messages == null ? LegacyMessages.parse(details) : messages;
+        return messages == null ? Map.of() : messages;
     }
 
     /** Returns the details for translation: each a text or a {@link Phrase}. */

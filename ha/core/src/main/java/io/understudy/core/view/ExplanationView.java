@@ -1,6 +1,5 @@
 package io.understudy.core.view;
 
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +32,9 @@ public record ExplanationView(
     public record Sentence(
             String key, Map<String, String> values, String text, Map<String, Phrase> messages) {
 
-        /** A released version sends only English. */
+        /** The headline of another cluster may be of a version that sends only English. */
         public Sentence {
-            messages = messages == null ? LegacyMessages.parse(values) : messages;
+            messages = messages == null ? Map.of() : messages;
         }
 
         /** Creates one of values that are texts or phrases. */

@@ -1,6 +1,5 @@
 package io.understudy.core.view;
 
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +35,5 @@ public record PreflightView(String instance, String time, boolean passed, List<C
             String mend,
             String mendKey,
             Map<String, String> mendValues,
-            Map<String, Phrase> mendMessages) {
-
-        /** A released version sends only English. */
-        public Check {
-            mendMessages = mendMessages == null ? LegacyMessages.parse(mendValues) : mendMessages;
-        }
-    }
+            Map<String, Phrase> mendMessages) {}
 }

@@ -24,7 +24,6 @@ import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.testing.Configured;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
-import io.understudy.text.LegacyMessages;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -147,7 +146,7 @@ final class DrivenPair {
     }
 
     /** A critical service is found failed here. */
-    DrivenPair failing(String problem) {
+    DrivenPair failing(Object problem) {
         return after(
                 10,
                 new Event.Services(
@@ -158,7 +157,7 @@ final class DrivenPair {
                                         ServiceCondition.FAILED,
                                         3,
                                         Optional.empty(),
-                                        Optional.of(LegacyMessages.parse(problem))))));
+                                        Optional.of(Seen.message(problem))))));
     }
 
     /** The step that runs fails. */
@@ -170,7 +169,7 @@ final class DrivenPair {
                         new Event.StepEnded(
                                 execute.ticket(),
                                 StepOutcome.FAILED,
-                                Optional.of(LegacyMessages.parse(problem))));
+                                Optional.of(Seen.message(problem))));
             }
         }
         throw new IllegalStateException("no step " + step + " among " + pending);

@@ -222,7 +222,7 @@ class NightShiftTest {
         Seen seen =
                 Seen.serving("alpha")
                         .heldBy("li.wei from 10.0.0.7", "new disk")
-                        .failing("alpha", ServiceEnd.said(137).toString());
+                        .failing("alpha", ServiceEnd.said(137));
         reads(
                 seen.headline(NO_AGES, part(alphaServes()), part(standby())),
                 """
@@ -300,7 +300,8 @@ class NightShiftTest {
 
     @Test
     void aColleagueAppliedAWrongConfiguration() {
-        DrivenPair alpha = alphaServes().failing("service 'web': " + ServiceEnd.said(127));
+        DrivenPair alpha =
+                alphaServes().failing(Phrase.of("heard.service", "web", ServiceEnd.said(127)));
         Seen seen = Seen.serving("alpha").changedBy("li.wei", "web", 40).offering("RECOVER");
         reads(
                 seen.headline(NO_AGES, part(alpha), triedInVain("beta")),
@@ -390,7 +391,7 @@ class NightShiftTest {
     void radiusHangs() {
         Phrase hung = Phrase.of("heard.health-hung", 2);
         reads(
-                atHome(Seen.serving("alpha").radius("alpha", "DOWN", hung.toString())),
+                atHome(Seen.serving("alpha").radius("alpha", "DOWN", hung)),
                 """
                 Service radius of nms is DOWN: it is not responding on alpha, the active node.
                 Error: %s
@@ -407,8 +408,8 @@ class NightShiftTest {
 
     @Test
     void theNodesHaveDifferentRadiusKeys() {
-        String differs = Phrase.of("heard.health-key-differs", "beta").toString();
-        String wrong = Phrase.of("heard.health-wrong-key", "/etc/radius.key").toString();
+        Phrase differs = Phrase.of("heard.health-other-key", "beta");
+        Phrase wrong = Phrase.of("heard.health-bad-key", "/etc/radius.key");
         Seen seen = Seen.serving("alpha").radius("alpha", "RUNNING", differs);
         assertEquals("next.align-keys", atHome(seen).next().key());
         reads(
@@ -426,7 +427,7 @@ class NightShiftTest {
     }
 
     private static String adviceWhenRadiusFailsFor(int seconds, Seen seen) {
-        return seen.radius("alpha", "FAILED", ServiceEnd.said(1).toString())
+        return seen.radius("alpha", "FAILED", ServiceEnd.said(1))
                 .headline(
                         Map.of(Observed.FAILING + "radius", seconds * 1000L),
                         part(alphaServes()),
@@ -510,7 +511,7 @@ class NightShiftTest {
                         .because("DATABASE_FAILURE")
                         .onlyInSync("beta")
                         .database("db")
-                        .radius("alpha", "STARTING", "it is still starting");
+                        .radius("alpha", "STARTING", Phrase.of("heard.health-starting"));
         assertEquals(
                 "It was moved because the database failed on alpha. See its log:"
                         + " understudy service log nms database:db --node alpha",
@@ -536,7 +537,7 @@ class NightShiftTest {
                                 .radius(
                                         "beta",
                                         "FAILED",
-                                        Phrase.of("heard.health-port-unavailable").toString())),
+                                        Phrase.of("heard.health-port-unavailable"))),
                 """
                 nms is active on alpha; its service radius has failed on beta.
                 Error: it cannot open its port, which another program is probably using

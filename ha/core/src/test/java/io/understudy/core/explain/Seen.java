@@ -7,7 +7,6 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView;
 import io.understudy.core.view.ExplanationView.NodePart;
 import io.understudy.core.view.Headline;
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,7 +104,7 @@ final class Seen {
     }
 
     /** Adds one of a node's own checks. */
-    Seen hostCheck(String name, String node, String condition, String problem) {
+    Seen hostCheck(String name, String node, String condition, Object problem) {
         services.add(service(name, node, condition.equals("FAILED"), null, condition, problem));
         return this;
     }
@@ -180,13 +179,13 @@ final class Seen {
     }
 
     /** Adds a critical service. */
-    Seen web(String node, String condition, String problem) {
+    Seen web(String node, String condition, Object problem) {
         services.add(service("web", node, condition, problem, false));
         return this;
     }
 
-    /** Adds a service with {@code runs: both}, without a start mode as in earlier releases. */
-    Seen radius(String node, String condition, String problem) {
+    /** Adds a service with {@code runs: both}. */
+    Seen radius(String node, String condition, Object problem) {
         onBoth.add("radius");
         services.add(service("radius", node, false, null, condition, problem));
         return this;
@@ -214,12 +213,12 @@ final class Seen {
     }
 
     /** Adds a service that is not critical and runs on the active node only. */
-    Seen reports(String condition, String problem) {
+    Seen reports(String condition, Object problem) {
         services.add(service("reports", active, false, "AUTOMATIC", condition, problem));
         return this;
     }
 
-    Seen volume(String condition, String problem) {
+    Seen volume(String condition, Object problem) {
         services.add(service("volume:databases", active, true, null, condition, problem));
         return this;
     }
@@ -295,7 +294,7 @@ final class Seen {
         return this;
     }
 
-    Seen failing(String node, String problem) {
+    Seen failing(String node, Object problem) {
         services.add(service("disk", node, "FAILED", problem, false));
         return this;
     }
@@ -337,7 +336,6 @@ final class Seen {
     }
 
     Seen endingAgain(String service, String node, int times, int status) {
-        String how = ServiceEnd.said(status).toString();
         services.add(
                 new ClusterView.Service(
                         service,
@@ -351,13 +349,13 @@ final class Seen {
                         false,
                         null,
                         times,
-                        message(how),
+                        ServiceEnd.said(status),
                         null));
         return this;
     }
 
     private static ClusterView.Service service(
-            String name, String node, String condition, String problem, boolean byHand) {
+            String name, String node, String condition, Object problem, boolean byHand) {
         return new ClusterView.Service(
                 name,
                 node,
@@ -380,7 +378,7 @@ final class Seen {
             boolean critical,
             String mode,
             String condition,
-            String problem) {
+            Object problem) {
         return new ClusterView.Service(
                 name,
                 node,
@@ -566,7 +564,7 @@ final class Seen {
                                 .toList(),
                 message(
                         part.facts().stream()
-                                .map(f -> f.values().get("problem"))
+                                .map(f -> f.arguments().get("problem"))
                                 .filter(Objects::nonNull)
                                 .findFirst()
                                 .orElse(null)));
@@ -591,8 +589,8 @@ final class Seen {
                 null);
     }
 
-    /** Returns the coded message that has this English text; null for null. */
-    static Phrase message(String english) {
-        return english == null ? null : LegacyMessages.parse(english);
+    /** Returns a phrase as it is, a text as a plain one, and null for null. */
+    static Phrase message(Object problem) {
+        return problem instanceof String text ? Phrase.plain(text) : (Phrase) problem;
     }
 }

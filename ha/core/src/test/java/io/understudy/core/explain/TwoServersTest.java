@@ -47,7 +47,7 @@ class TwoServersTest {
                 null);
     }
 
-    private static CastingView together(String arbiter, String peerProblem, String peerConfigured) {
+    private static CastingView together(String arbiter, Object peerProblem, String peerConfigured) {
         return new CastingView(
                 "TOGETHER",
                 4,
@@ -106,8 +106,7 @@ class TwoServersTest {
 
     @Test
     void aMissingFenceDrillIsAWarningAndNoObstacle() {
-        String problem =
-                "Fence agent fence_ipmilan has not passed a drill with these options. Run understudy arbiter drill --config FILE on this node.";
+        Phrase problem = Phrase.of("heard.arbiter.drill-missing", "fence_ipmilan");
         ExplanationView view = serving(together("FENCE", problem, "FENCE"));
         assertEquals(List.of("casting.problem"), keys(view, "casting."));
         assertEquals(List.of("preview.TAKEN_OVER", "preview.STAYS"), keys(view, "preview."));
@@ -116,9 +115,8 @@ class TwoServersTest {
     @ParameterizedTest
     @CsvSource({"GATEWAY, next.move-blocked", "OPERATOR, next.move-blocked-operator"})
     void aMoveThatAFullDiskBlocksNamesTheNodeAndTheDirectory(String arbiter, String next) {
-        String problem =
-                Phrase.of("heard.casting-disk", "beta", "/data/casting", "No space left on device")
-                        .toString();
+        Phrase problem =
+                Phrase.of("heard.casting-disk", "beta", "/data/casting", "No space left on device");
 
         Headline headline =
                 Seen.nobody()
@@ -139,7 +137,7 @@ class TwoServersTest {
 
     @Test
     void aFullDiskIsNotBlamedOnTheArbiter() {
-        String problem = Phrase.of("heard.casting-disk", "beta", "/data", "full").toString();
+        Phrase problem = Phrase.of("heard.casting-disk", "beta", "/data", "full");
 
         Headline headline = serving(together("GATEWAY", problem, "GATEWAY")).headline();
 

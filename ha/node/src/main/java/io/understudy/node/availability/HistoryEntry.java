@@ -1,7 +1,6 @@
 package io.understudy.node.availability;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 
 /**
@@ -69,9 +68,9 @@ record HistoryEntry(
         this(kind, instance, node, from, to, subject, detail, value, null);
     }
 
-    /** Returns the detail as a message. A released version has stored only English. */
+    /** Returns the detail as a message. An entry from before 1.0 has only English. */
     Phrase problem() {
-        return message != null && message.known() ? message : LegacyMessages.parse(detail);
+        return message != null && message.known() ? message : Phrase.plain(detail);
     }
 
     /** Returns an entry that has neither detail nor value. */

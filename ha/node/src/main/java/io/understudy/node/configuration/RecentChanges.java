@@ -11,7 +11,6 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.recovery.EventCode;
 import io.understudy.core.service.ServiceEnd;
 import io.understudy.core.view.ClusterView;
-import io.understudy.text.LegacyMessages;
 import io.understudy.text.Phrase;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -155,7 +154,7 @@ public final class RecentChanges {
         Phrase why =
                 details.get("why") instanceof Phrase coded
                         ? coded
-                        : LegacyMessages.parse(String.valueOf(details.get("why")));
+                        : Phrase.plain(String.valueOf(details.get("why")));
         if (ServiceAdvice.hasOwnCause(why)) {
             return Map.of();
         }

@@ -3,7 +3,7 @@ package io.understudy.node.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.core.view.CastingView;
-import io.understudy.text.LegacyMessages;
+import io.understudy.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class CastingEventsTest {
                             0,
                             null,
                             true,
-                            problem == null ? null : LegacyMessages.parse(problem),
+                            problem == null ? null : Phrase.plain(problem),
                             null,
                             "SHARE",
                             peerAnswers ? "SHARE" : null,
