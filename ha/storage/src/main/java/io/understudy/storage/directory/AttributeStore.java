@@ -66,8 +66,7 @@ final class AttributeStore {
     /** Returns whether {@link #write} has anything to do. */
     boolean mustWrite(String path, FileEntry entry) throws IOException {
         ExtendedAttributes wanted = entry.attributes().extended();
-        return !wanted.equals(ExtendedAttributes.UNKNOWN)
-                && !(wanted.values().isEmpty() && list(path).isEmpty());
+        return !(wanted.values().isEmpty() && list(path).isEmpty());
     }
 
     /**

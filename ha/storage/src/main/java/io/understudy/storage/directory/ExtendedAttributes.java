@@ -20,9 +20,6 @@ final class ExtendedAttributes {
 
     static final ExtendedAttributes NONE = ofChecksum("");
 
-    /** Those of an entry from a release that does not send any. The standby keeps its own. */
-    static final ExtendedAttributes UNKNOWN = ofChecksum("?");
-
     /** The limit for the names and values of one entry. */
     static final int MOST_BYTES = 1 << 20;
 
@@ -74,15 +71,6 @@ final class ExtendedAttributes {
             return mode & Acl.fromText(values.get(name)).modeWithoutAcl(mode);
         }
         return OTHER_ACLS.contains(name) ? Acl.ownerOnly(mode) : mode;
-    }
-
-    /** Returns a mode that gives nobody more access if all attributes are missing. */
-    int modeWithoutAny(int mode) {
-        int reduced = mode;
-        for (String name : values.keySet()) {
-            reduced = modeWithout(name, reduced);
-        }
-        return reduced;
     }
 
     void write(DataOutput out) throws IOException {

@@ -34,10 +34,9 @@ final class FileConnection implements Closeable {
         ERROR,
         /** From the standby: it accepts the connection, or has stored the round. */
         OK,
-        /** Begins a round that compares with the previous one. */
-        ROUND,
-        /** Begins a round that compares with the standby's entries, which it sends until END. */
-        FULL_ROUND,
+        /** This and the next are not sent; they keep the ordinals of the others. */
+        UNUSED_3,
+        UNUSED_4,
         /** With an entry: a line of the standby's listing, or a directory or link to create. */
         ENTRY,
         /** With an entry, the content in chunks, and the checksum; an empty one discards it. */
@@ -50,11 +49,8 @@ final class FileConnection implements Closeable {
         SKIP,
         /** Ends a listing or a round. */
         END,
-        /**
-         * Like FULL_ROUND, with the exclusions. It makes this connection {@linkplain #isExtended
-         * extended}.
-         */
-        EXTENDED_ROUND,
+        /** With the exclusions: begins a round that compares with the standby's listing. */
+        FULL_ROUND,
         /**
          * With an entry, the size and checksum of what the standby has, and the rest as in FILE.
          * Unless that is discarded, the checksum of the whole file follows.
@@ -62,9 +58,7 @@ final class FileConnection implements Closeable {
         APPEND
     }
 
-    /**
-     * The kinds of rounds, by their first message. An older standby takes all but FULL for ROUND.
-     */
+    /** The kinds of rounds, by their first message. */
     enum Round {
         FULL(Message.FULL_ROUND),
         /** Walks the whole tree. */
@@ -72,9 +66,7 @@ final class FileConnection implements Closeable {
         /** Has only the changes that the kernel has reported. */
         QUICK(Message.SKIP),
         /** A regular one after the services have stopped. */
-        LAST(Message.END),
-        /** A regular or a last one. */
-        OLDER_RELEASE(Message.ROUND);
+        LAST(Message.END);
 
         private final Message first;
 
@@ -100,7 +92,6 @@ final class FileConnection implements Closeable {
     private long lastKeepAlive;
     private volatile long lastProgress;
     private volatile boolean closed;
-    private boolean extended;
     private long changesSent;
     private Round round = Round.FULL;
 
@@ -129,16 +120,7 @@ final class FileConnection implements Closeable {
         return out;
     }
 
-    /**
-     * Returns whether both sides use the additions to the protocol of release f481223b: the values
-     * of extended attributes follow each entry of a round, and the standby ends a round with the
-     * path of an entry whose attributes it could not store.
-     */
-    boolean isExtended() {
-        return extended;
-    }
-
-    /** Accepts the handshake. The keep-alive offers the additions; an older sender skips it. */
+    /** Accepts the handshake. Without the keep-alive, version 1.1 sends no extended attributes. */
     void accept() throws IOException {
         write(Message.KEEP_ALIVE);
         send(Message.OK);
@@ -146,18 +128,13 @@ final class FileConnection implements Closeable {
 
     /** Waits for {@link #accept}. */
     void awaitAccepted() throws IOException {
-        in.mark(1);
-        extended = in.readUnsignedByte() == Message.KEEP_ALIVE.ordinal();
-        in.reset();
         expect(Message.OK);
     }
 
     void beginRound(Round kind, Exclusions exclusions) throws IOException {
-        if (kind == Round.FULL && extended) {
-            write(Message.EXTENDED_ROUND);
+        write(kind.first);
+        if (kind == Round.FULL) {
             exclusions.write(out);
-        } else {
-            write(kind.first);
         }
         out.flush();
     }
@@ -169,12 +146,9 @@ final class FileConnection implements Closeable {
                 Stream.of(Round.values())
                         .filter(kind -> kind.first == message)
                         .findFirst()
-                        .orElse(Round.FULL);
-        if (message == Message.EXTENDED_ROUND) {
-            extended = true;
-            return Optional.of(Exclusions.read(in));
-        }
-        return message == Message.FULL_ROUND ? Optional.of(Exclusions.NONE) : Optional.empty();
+                        .orElseThrow(
+                                () -> new IOException("got " + message + " instead of a round"));
+        return round == Round.FULL ? Optional.of(Exclusions.read(in)) : Optional.empty();
     }
 
     Round round() {
@@ -188,44 +162,27 @@ final class FileConnection implements Closeable {
      */
     void confirmRound(Optional<String> lacking) throws IOException {
         write(Message.OK);
-        if (extended) {
-            out.writeBoolean(lacking.isPresent());
-            out.writeUTF(lacking.orElse(""));
-        }
+        out.writeBoolean(lacking.isPresent());
+        out.writeUTF(lacking.orElse(""));
         out.flush();
     }
 
     /** Waits for {@link #confirmRound}, and returns its argument. */
     Optional<String> awaitConfirmation() throws IOException {
         expect(Message.OK);
-        if (!extended) {
-            return Optional.empty();
-        }
         boolean lacking = in.readBoolean();
         return Optional.of(in.readUTF()).filter(path -> lacking);
-    }
-
-    /** Returns an entry as the standby gets it: an older one gets a mode that needs no ACL. */
-    FileEntry asSent(FileEntry entry) {
-        FileEntry.Attributes own = entry.attributes();
-        return extended
-                ? entry
-                : entry.withAttributes(
-                        own.withAccess(
-                                own.extended().modeWithoutAny(own.mode()),
-                                ExtendedAttributes.NONE));
     }
 
     /** Buffers a line of the standby's listing. */
     void writeListed(FileEntry entry) throws IOException {
         write(Message.ENTRY);
-        (extended ? entry : entry.withExtended(ExtendedAttributes.NONE)).write(out);
+        entry.write(out);
     }
 
     /** Reads the entry that follows a message of a round. */
     FileEntry readEntry() throws IOException {
-        return FileEntry.read(in)
-                .withExtended(extended ? ExtendedAttributes.read(in) : ExtendedAttributes.UNKNOWN);
+        return FileEntry.read(in).withExtended(ExtendedAttributes.read(in));
     }
 
     /** Buffers a message; its arguments follow through {@link #out}. */
@@ -236,10 +193,8 @@ final class FileConnection implements Closeable {
 
     void write(Message message, FileEntry entry) throws IOException {
         write(message);
-        asSent(entry).write(out);
-        if (extended) {
-            entry.attributes().extended().write(out);
-        }
+        entry.write(out);
+        entry.attributes().extended().write(out);
     }
 
     void write(Message message, String text) throws IOException {

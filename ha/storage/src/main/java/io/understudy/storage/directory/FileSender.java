@@ -313,7 +313,7 @@ final class FileSender implements Runnable {
                             round,
                             OptionalLong.of(began),
                             result.entries(),
-                            result.warning());
+                            Optional.empty());
             notifyAll();
         } else {
             // A file that is being written is usually done by the next round.

@@ -93,8 +93,7 @@ final class FileTransfer implements Closeable {
     private boolean mayBeginWith(FileEntry entry, FileEntry remote) {
         long size = entry.attributes().size();
         long known = remote.attributes().size();
-        return remote.type() == Type.FILE
-                && (known == size || (known > 0 && known < size && connection.isExtended()));
+        return remote.type() == Type.FILE && (known == size || (known > 0 && known < size));
     }
 
     /** Leaves the beginning in {@link #whole}. */

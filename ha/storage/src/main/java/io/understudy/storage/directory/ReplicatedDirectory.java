@@ -152,7 +152,6 @@ final class ReplicatedDirectory {
         }
         handedOver =
                 kind == FileConnection.Round.LAST
-                        || kind == FileConnection.Round.OLDER_RELEASE
                         || (kind == FileConnection.Round.FULL && handedOver);
     }
 

@@ -34,14 +34,9 @@ final class SendRound {
     /**
      * @param entries how many files, links and directories the tree has
      * @param skipped why the round is incomplete; empty if it is complete
-     * @param warning what an older standby cannot store
      * @param lacking the path of an entry whose attributes the standby could not store
      */
-    record Result(
-            long entries,
-            Optional<Phrase> skipped,
-            Optional<Phrase> warning,
-            Optional<String> lacking) {}
+    record Result(long entries, Optional<Phrase> skipped, Optional<String> lacking) {}
 
     private final DirectoryState state;
     private final FileConnection connection;
@@ -53,7 +48,6 @@ final class SendRound {
     private final boolean requested;
     private final ChangeWatcher watcher;
     private Optional<Phrase> skipped = Optional.empty();
-    private Optional<Phrase> warning = Optional.empty();
     private Optional<String> retry = Optional.empty();
     private long rechecked;
     private boolean indexChanged;
@@ -117,7 +111,7 @@ final class SendRound {
                 next.replace(state.index());
                 Files.deleteIfExists(state.received());
             }
-            return new Result(entries, skipped, warning, stillLacking);
+            return new Result(entries, skipped, stillLacking);
         } finally {
             Files.deleteIfExists(state.nextIndex());
             Files.deleteIfExists(state.scratch());
@@ -143,9 +137,6 @@ final class SendRound {
             String path = found.get().path();
             while (standby.hasBefore(path)) {
                 delete(standby.next());
-            }
-            if (warning.isEmpty() && !connection.asSent(found.get()).equals(found.get())) {
-                warning = Optional.of(Phrase.of("heard.files-old-standby", tree.display(path)));
             }
             Optional<FileEntry> previous = own.find(path);
             Optional<FileEntry> stored = replicate(found.get(), previous, standby.find(path));
@@ -228,7 +219,6 @@ final class SendRound {
 
     private void delete(FileEntry entry) throws IOException {
         indexChanged = true;
-        // An older standby lists excluded entries too.
         connection.write(exclusions.covers(entry) ? Message.SKIP : Message.DELETE, entry.path());
     }
 
@@ -323,11 +313,8 @@ final class SendRound {
     }
 
     private void sendAttributes(FileEntry entry, FileEntry remote) throws IOException {
-        // The index has the entry as it is here, and a listing has it as it was sent.
-        boolean equal =
-                entry.attributes().equals(remote.attributes())
-                        || connection.asSent(entry).attributes().equals(remote.attributes());
-        if (!equal || retry.filter(entry.path()::equals).isPresent()) {
+        if (!entry.attributes().equals(remote.attributes())
+                || retry.filter(entry.path()::equals).isPresent()) {
             connection.write(Message.ATTRIBUTES, entry);
         }
     }
