@@ -607,12 +607,13 @@
   </repositories>
 
   <profiles>
-    <!-- Error Prone knows no JDK that is newer than itself, and a user's build must work there too.
+    <!-- For bin/verify's lint step. Error Prone knows no JDK that is newer than itself.
          The compiler's warnings are those of JDK 17, so that the result is the same on each JDK. -->
     <profile>
       <id>lint</id>
       <activation>
         <jdk>[17,26)</jdk>
+        <property><name>understudy.lint</name></property>
       </activation>
       <properties>
         <errorprone>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:BanJNDI:OFF -Xep:UnusedVariable:WARN -Xep:UnusedMethod:WARN -Xep:DefaultCharset:WARN -Xep:StringCaseLocaleUsage:WARN -Xep:StreamResourceLeak:WARN -Xep:InvalidLink:WARN</errorprone>
