@@ -33,18 +33,16 @@ record ReportedFault(String kind, String object, String cause, Map<String, Strin
     }
 
     private Fault ofSessions() {
-        return cause.equals("NOT_CHOSEN")
-                ? Fault.of("RADIUS_ENFORCEMENT_NOT_CHOSEN", Severity.WARNING, detail("count"))
-                : Fault.of(
-                        "RADIUS_SESSIONS_NOT_ENFORCED",
-                        Severity.WARNING,
-                        object,
-                        detail("address"),
-                        detail("count"),
-                        detail("user"),
-                        detail("error").isEmpty() ? Phrase.of("traffic.no-effect") : error(),
-                        detail("port"),
-                        ShellWord.of(detail("range")));
+        return Fault.of(
+                "RADIUS_SESSIONS_NOT_ENFORCED",
+                Severity.WARNING,
+                object,
+                detail("address"),
+                detail("count"),
+                detail("user"),
+                detail("error").isEmpty() ? Phrase.of("traffic.no-effect") : error(),
+                detail("port"),
+                ShellWord.of(detail("range")));
     }
 
     private Fault ofHomeServer(Origin origin) {

@@ -13,7 +13,6 @@ import io.understudy.aaa.policy.VoucherNames;
 import io.understudy.aaa.quota.QuotaAccess;
 import io.understudy.aaa.quota.QuotaRules;
 import io.understudy.aaa.session.SessionReport;
-import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.part.health.DatabaseStatus;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
@@ -147,7 +146,7 @@ public final class SessionMonitor implements Closeable {
             sessions.prune();
         }
         long start = System.nanoTime();
-        enforcesAll = mode.equals("all") || (mode.equals("auto") && !sessions.isUpgradedSite());
+        enforcesAll = (mode.equals("auto") ? sessions.storedMode() : mode).equals("all");
         List<Long> ids = sessions.openIds(MAX_SWEPT);
         for (int from = 0; from < ids.size() && lockWithCurrentPolicy(sessions); from += BATCH) {
             for (SessionRepository.OpenSession session :
@@ -347,16 +346,6 @@ public final class SessionMonitor implements Closeable {
                                                                     one.answer()
                                                                             .split(": it must", 2)[
                                                                             0])))));
-        }
-        long withheld = mode.equals("auto") ? sessions.withheld() : 0;
-        if (withheld > 0) {
-            found.put(
-                    "",
-                    new ServiceFault(
-                            ServiceFault.Kind.SESSIONS,
-                            RadiusKeys.SESSION_ENFORCEMENT.key(),
-                            "NOT_CHOSEN",
-                            Map.of("count", Long.toString(withheld))));
         }
         return List.copyOf(found.values());
     }

@@ -108,10 +108,13 @@ final class SessionRepository {
         return BoundSql.number(connection, "SELECT version FROM understudy_policy");
     }
 
-    boolean isUpgradedSite() throws SQLException {
-        return BoundSql.number(
-                        connection, "SELECT count(*) FROM understudy_session_site WHERE upgraded")
-                > 0;
+    /** Returns the mode that applies while {@code radius.session-enforcement} is {@code auto}. */
+    String storedMode() throws SQLException {
+        return BoundSql.all(
+                        connection,
+                        "SELECT coalesce(max(enforcement), 'all') FROM understudy_session_site",
+                        row -> row.getString(1))
+                .get(0);
     }
 
     /** Returns the IDs of the newest open sessions. */
@@ -210,11 +213,6 @@ final class SessionRepository {
                                 row.getLong(2),
                                 row.getString(3),
                                 row.getString(4)));
-    }
-
-    long withheld() throws SQLException {
-        return BoundSql.number(
-                connection, "SELECT count(*)" + PENDING + " AND s.action = 'WITHHELD'");
     }
 
     /** Deletes what no period or open session needs any more. */

@@ -11,7 +11,8 @@ public final class RadiusTables {
     private static final Schema SCHEMA =
             new Schema(RadiusTables.class, "understudy_schema", 3)
                     .extendedBy("quota")
-                    .extendedBy("session");
+                    .extendedBy("session")
+                    .extendedBy("enforcement");
 
     private RadiusTables() {}
 

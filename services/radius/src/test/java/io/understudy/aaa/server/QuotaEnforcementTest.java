@@ -277,8 +277,14 @@ class QuotaEnforcementTest {
     }
 
     @Test
-    void anUpgradedSiteIsAskedFirstButRevokesVouchers() throws Exception {
-        postgres.query("UPDATE understudy_session_site SET upgraded = true");
+    void aSiteWithSessionsFromBeforeKeepsQuotasOnlyButRevokesVouchers() throws Exception {
+        // The tables as version 1.1 leaves them on such a site.
+        postgres.query(
+                """
+                UPDATE understudy_session_site SET upgraded = true;
+                ALTER TABLE understudy_session_site DROP COLUMN enforcement;
+                DROP TABLE understudy_enforcement_schema
+                """);
         alpha.restart();
         beta.restart();
         startSession("veteran");
@@ -286,10 +292,16 @@ class QuotaEnforcementTest {
         postgres.query(
                 "UPDATE radcheck SET value = 'Reject' WHERE username IN ('veteran', 'v1-0001')");
         assertEquals("disconnect v1-0001", nextOrder());
-        awaitSessionFaults("radius.session-enforcement NOT_CHOSEN");
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                postgres.query(
+                                                "SELECT 1 FROM understudy_session_state WHERE action = 'WITHHELD'")
+                                        != null);
         assertEquals("0", ordersOf("veteran"));
-        postgres.query("UPDATE understudy_session_site SET upgraded = false");
-        awaitSessionFaults("");
+        assertEquals(
+                "1", postgres.query("SELECT count(*) FROM understudy_session_site WHERE upgraded"));
+        postgres.query("UPDATE understudy_session_site SET enforcement = 'all'");
         assertEquals("disconnect veteran", nextOrder());
     }
 
