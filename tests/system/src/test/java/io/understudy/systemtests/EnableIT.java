@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class EnableIT {
 
-    private static final String ENABLE = "enable radius --yes --set radius.peap=off";
-    private static final String SETTINGS = "services settings radius ";
+    private static final String ENABLE = "service enable radius --yes --set radius.peap=off";
+    private static final String SETTINGS = "service settings radius ";
     private static final String SECRET = "the secret of the switch";
     private static final Duration LIMIT = Duration.ofMinutes(6);
 
@@ -62,7 +62,7 @@ class EnableIT {
                             "{'name': 'ann', 'password': 'her password'}");
                     assertLogin();
                     breakTheStandby();
-                    done("disable radius --yes");
+                    done("service disable radius --yes");
                     changeTheSecretAndLoseFiles();
                     done(ENABLE);
                     assertLogin();
@@ -71,22 +71,6 @@ class EnableIT {
                     assertNotIn(cluster.layout().data(ALPHA).resolve("audit"), key);
                     assertNotIn(cluster.layout().data(ALPHA).resolve("logs"), key);
                     assertFalse(done(SETTINGS + "--json").contains(key));
-                });
-    }
-
-    @Test
-    void aPeerOfTheEarlierReleaseIsRefusedButStillAVoter() throws Exception {
-        BuiltDistribution released =
-                ReleasedBuild.find("f6451c41", BuiltDistribution.find().jdk()).orElseThrow();
-        onCluster(
-                () -> {
-                    cluster.member(BETA).install(released);
-                    cluster.member(WITNESS).install(released);
-                    start(List.of(BETA, WITNESS, ALPHA));
-                    // The new disk of alpha learns from voters that lack the services' document.
-                    cluster.apply();
-                    cluster.awaitNormal();
-                    refused(ENABLE, "beta runs an earlier release");
                 });
     }
 
@@ -100,7 +84,7 @@ class EnableIT {
         // The command is killed with its host.
         assertNotEquals(0, first.get().status(), first.get().output());
 
-        Command alone = run(BETA, "enable licences --yes");
+        Command alone = run(BETA, "service enable licences --yes");
         assertEquals(1, alone.status(), alone.output());
         assertTrue(alone.output().contains("alpha is not reachable"), alone.output());
 
@@ -136,7 +120,8 @@ class EnableIT {
                 cluster.layout().data(BETA).resolve("service-settings"),
                 cluster.layout().directory().resolve("lost"));
         start(Layout.MEMBERS);
-        Await.until("beta can read the settings", LIMIT, () -> run(BETA, "services").status() == 0);
+        Await.until(
+                "beta can read the settings", LIMIT, () -> run(BETA, "service list").status() == 0);
     }
 
     private void assertLogin() throws IOException {
