@@ -59,6 +59,7 @@ class CopyPagesTest {
                "name": "nms", "home": "alpha", "backup": "beta", "assigned": "alpha",
                "active": "alpha", "promotable": true, "copies": true, "cold": true,
                "promotableReasons": [], "inSync": [], "services": [], "databases": [],
+               "waiting": [], "files": [],
                "actions": [], "headline": {"situation": "normal", "gravity": "GOOD", "instance": "nms",
                  "what": {"key": "what.normal", "text": "nms.", "values": {}}}}]}
             """;

@@ -42,6 +42,7 @@ class DialogTest {
                "name": "nms", "home": "alpha", "backup": "beta", "assigned": "beta",
                "active": "beta", "promotable": true, "copies": true, "cold": true, "hold": %s,
                "promotableReasons": [], "inSync": [], "services": [], "databases": [],
+               "waiting": [], "files": [],
                "headline": {"situation": "waits-for-fallback", "gravity": "AWAY", "instance": "nms",
                             "what": {"text": "beta serves nms."}, "why": {"text": "alpha failed."},
                             "next": {"text": "Go home.", "values": {}}, "remedy": %s},

@@ -201,14 +201,16 @@ class InstancePageTest {
     void aDirectoryShowsItsLagAndTheStandbysProblem() throws Exception {
         String files =
                 """
-                {"files": [
+                "files": [
                   {"path": "/var/www/<b>", "node": "alpha", "role": "PRIMARY", "current": false,
                    "lagSeconds": 42, "maxLagSeconds": 30, "round": 7, "entries": 1200},
                   {"path": "/var/www/<b>", "node": "beta", "role": "STANDBY",
                    "problem": "the directory /var/www does not exist; mount or create it"}],
                 """;
         server.node.groups =
-                Pair.group(files + Pair.instance("nms", "alpha", "GOOD", "normal").substring(1));
+                Pair.group(
+                        Pair.instance("nms", "alpha", "GOOD", "normal")
+                                .replace("\"files\": [],", files));
         visit(NMS);
         browser.tab("services");
         says("[data-list=directories]", "/var/www/<b>");

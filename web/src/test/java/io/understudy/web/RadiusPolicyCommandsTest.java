@@ -2,20 +2,17 @@ package io.understudy.web;
 
 import static io.understudy.web.CommandRunner.assertContains;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.ejb.aaa.RadiusFixture;
-import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.SealedSecrets;
 import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
@@ -202,29 +199,5 @@ class RadiusPolicyCommandsTest {
                 "device_group old");
         awaitAnswer("cy", "one", "fw1", "Received Access-Accept");
         command.run(1, "", "aaa device-groups show old");
-    }
-
-    @Test
-    void aRestrictionIsRefusedWhileAnEarlierReleaseIsConnected() throws Exception {
-        PartDatabase place = radius.database();
-        PartDatabase earlier =
-                new PartDatabase(
-                        place.addresses(), place.database(), place.user(), "", "understudy-radius");
-        Path file =
-                Files.writeString(data.resolve("hunt"), "vpn NAS-Port == 9\n\tUser-Name == a\n");
-        try (Connection connection = earlier.connect(PartDatabase.Wanted.WRITABLE)) {
-            assertTrue(connection.isValid(5));
-            command.run("aaa device-groups add lab --device 192.0.2.0/24");
-            assertContains(
-                    command.run(1, "", "aaa device-groups set lab --allow-user a"), "Upgrade both");
-            assertContains(
-                    command.run(1, "", "import freeradius --huntgroups " + file), "Upgrade both");
-        }
-        radius.awaitValue(
-                "0",
-                "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'understudy-radius'");
-        command.run("aaa device-groups set lab --allow-user a --position 1");
-        assertEquals(
-                "lab", radius.query("SELECT name FROM understudy_huntgroup ORDER BY position"));
     }
 }

@@ -178,15 +178,6 @@ final class ChangeWorkflow {
             return;
         }
         List<NodeName> nodes = withPresentNodes(rules.group().nodes());
-        for (NodeName target : nodes) {
-            // The server of an earlier release would delete the homes of other groups.
-            if (!Boolean.TRUE.equals(peers.facts(target).presenceGroups())) {
-                throw new RefusedException(
-                        ErrorCode.PEER_NOT_READY,
-                        Phrase.of("presence.group.node-old", target),
-                        Phrase.of("services.node-old.next", target));
-            }
-        }
         changes.addAll(editor.changes());
         carryOut(withCertificate(wanted), nodes, changedText(editor));
     }

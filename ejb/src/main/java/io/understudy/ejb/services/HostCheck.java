@@ -31,9 +31,9 @@ final class HostCheck {
      * What a host offers.
      *
      * @param databasePorts unused ports for a new database, ascending
-     * @param presenceGroups whether its release supports presence in several groups; else null
+     * @param presenceGroups always true; version 1.1 adds no chat group without it
      */
-    record HostFacts(List<Integer> databasePorts, boolean freeRadius, Boolean presenceGroups) {}
+    record HostFacts(List<Integer> databasePorts, boolean freeRadius, boolean presenceGroups) {}
 
     HostCheck(NodeConfiguration node, Path data) {
         this.node = node;

@@ -218,8 +218,8 @@ final class ServicePeers {
             throw PeerException.isUnknown(e.getCause(), operation.endpoint())
                     ? new RefusedException(
                             ErrorCode.PEER_NOT_READY,
-                            Phrase.of("services.node-old", target),
-                            Phrase.of("services.node-old.next", target))
+                            Phrase.of("services.node-starting", target),
+                            Phrase.of("services.node-starting.next", target))
                     : failed(target, e.getCause());
         } catch (IOException e) {
             throw failed(target, e);

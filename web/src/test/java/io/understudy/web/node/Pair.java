@@ -20,7 +20,7 @@ public final class Pair {
             """
             {"name": "%s", "role": "%s", "address": "10.77.0.%d", "contact": "%s",
              "sinceMillis": 190000, "meanResponseMillis": 0.6, "jitterMillis": 0.1, "voter": true,
-             "version": "1", "seat": true, "removed": false}
+             "version": "1", "seat": true, "removed": false, "paths": []}
             """;
 
     private static final String GROUP =
@@ -42,6 +42,7 @@ public final class Pair {
              "active": %2$s, "epoch": 7, "leaseLeftMillis": 3200, "phase": "ACTIVE",
              "reason": "NORMAL", "protection": "SYNCHRONOUS", "inSync": ["alpha", "beta"],
              "promotableNode": "%5$s", "promotable": true, "promotableReasons": [],
+             "waiting": [], "files": [],
              "addresses": ["10.77.0.10/24"], "takeover":
                {"expectedMillis": 1100, "longestMillis": 5000, "lossless": true, "measuredMoves": 1},
              "addressStates": [{"address": "10.77.0.10", "node": %2$s, "sinceMillis": 100,

@@ -73,14 +73,4 @@ public class DeviceGroupRepository {
                                         .getResultStream())
                 .findFirst();
     }
-
-    /** Fails while a server that would ignore a restriction uses the database. */
-    void requireCurrentServers(boolean totp) throws ServiceException {
-        Jdbc.run(
-                entityManager,
-                connection -> {
-                    DeviceGroupTable.requireCurrentServers(connection, totp);
-                    return null;
-                });
-    }
 }

@@ -90,12 +90,7 @@ public class RadiusDeviceGroupService {
     private DeviceGroupRow edit(DeviceGroupRow current, DeviceGroupRequest request)
             throws ServiceException {
         configuration.refreshDictionary();
-        DeviceGroupRow edited = request.applyTo(current);
-        boolean totp = DeviceGroupRow.REQUIRED.equals(edited.totp());
-        if (edited.restricts() || totp) {
-            groups.requireCurrentServers(totp);
-        }
-        return edited;
+        return request.applyTo(current);
     }
 
     private static DeviceGroup insert(

@@ -1,6 +1,5 @@
 package io.understudy.ejb.aaa.migration;
 
-import io.understudy.aaa.devicegroup.DeviceGroupTable;
 import io.understudy.aaa.migration.MigrationTable;
 import io.understudy.ejb.aaa.user.UserCapacity;
 import io.understudy.ejb.imports.BulkImport;
@@ -74,9 +73,6 @@ final class Migration implements BulkImport {
         int added = count(MigrationTable.USER) - existing.getOrDefault(MigrationTable.USER, 0);
         if (added > 0) {
             UserCapacity.require(connection, added, maxUsers);
-        }
-        if (count(MigrationTable.DEVICE_GROUP_CONDITION) > 0) {
-            DeviceGroupTable.requireCurrentServers(connection, false);
         }
         boolean replaces = !existingNames.isEmpty();
         if (writes && replaces && !replace) {

@@ -1,8 +1,6 @@
 package io.understudy.access.account;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.access.account.model.AccountRegistry;
-import io.understudy.access.account.model.SignInSources;
 import io.understudy.cluster.configuration.ConfigurationVersion;
 import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.configuration.Outcome;
@@ -161,21 +159,15 @@ public final class AccountRegistryRepository {
                         && (last.version().isEmpty()
                                 || version.get().compareTo(last.version().get()) > 0);
         if (newer) {
-            last = new Cached(version, parse(document.get().text(), last.registry().sources()));
+            last = new Cached(version, parse(document.get().text()));
             read = last;
         }
         return last;
     }
 
-    /**
-     * Keeps the known LDAP and OIDC settings if an older member wrote the document without them.
-     */
-    private static AccountRegistry parse(String text, SignInSources known) {
+    private static AccountRegistry parse(String text) {
         try {
-            byte[] json = text.getBytes(StandardCharsets.UTF_8);
-            AccountRegistry registry = PeerJson.read(json, AccountRegistry.class);
-            boolean told = PeerJson.read(json, JsonNode.class).has("sources");
-            return told ? registry : registry.with(known);
+            return PeerJson.read(text.getBytes(StandardCharsets.UTF_8), AccountRegistry.class);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "The replicated accounts cannot be read; do all members run the same version?",

@@ -205,9 +205,6 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
         all.sort(AuditRecord.NEWEST_FIRST);
         boolean more = all.size() >= wanted.limit();
         List<AuditRecord> page = List.copyOf(all.subList(0, Math.min(all.size(), wanted.limit())));
-        // A node of an older version sends webhook URLs, and finds records by them.
-        List<AuditRecord> shown =
-                page.stream().map(AuditRecord::redacted).filter(wanted::fits).toList();
-        return new Page(shown, more ? page.get(page.size() - 1).place() : "", silent);
+        return new Page(page, more ? page.get(page.size() - 1).place() : "", silent);
     }
 }

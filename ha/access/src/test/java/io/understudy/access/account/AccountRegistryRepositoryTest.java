@@ -75,18 +75,6 @@ class AccountRegistryRepositoryTest {
     }
 
     @Test
-    void anOlderMemberThatChangesAccountsLeavesTheProviderAsItWas() {
-        AccountRegistryRepository repository = started();
-        write(1, "{\"accounts\":[],\"sources\":{\"count\":3,\"provider\":{\"name\":\"Site\"}}}");
-        assertEquals("Site", repository.registry().sources().provider().name());
-        write(2, "{\"accounts\":[]}");
-        assertEquals("Site", repository.registry().sources().provider().name());
-        assertEquals(3, repository.registry().sources().count());
-        write(3, "{\"accounts\":[],\"sources\":{\"count\":4}}");
-        assertNull(repository.registry().sources().provider());
-    }
-
-    @Test
     void theFirstHostHasItsAdministratorBeforeOthersJoinAndTheyTakeItOver() throws Exception {
         majority = false;
         started().change("root", registry -> registry.plus(administrator("ann")));

@@ -139,7 +139,6 @@ final class ArchiveSource {
             }
             return true;
         } catch (IOException e) {
-            // A node of an earlier release sends only bundled databases.
             warnings.add(
                     bundled
                             ? Phrase.of("backup.unlogged-unknown", store, active)

@@ -54,7 +54,7 @@ final class PeerStates {
                         });
     }
 
-    /** Blocks for some seconds at most. A node of an earlier release has no state. */
+    /** Blocks for some seconds at most. */
     void exchange() {
         new Peers(node)
                 .all()

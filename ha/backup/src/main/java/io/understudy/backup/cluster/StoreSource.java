@@ -71,10 +71,7 @@ final class StoreSource {
         return node.active(store.instanceName()).orElseThrow(() -> Stores.notServed(store));
     }
 
-    /**
-     * Returns the tables that a backup leaves empty. Throws if the active node is of an earlier
-     * release.
-     */
+    /** Returns the tables that a backup leaves empty. */
     List<String> uncopiedTables(Store store) throws IOException {
         NodeName active = active(store);
         return active.equals(node.node().name())

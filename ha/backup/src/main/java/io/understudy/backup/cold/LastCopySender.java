@@ -164,8 +164,8 @@ record LastCopySender(
     }
 
     /**
-     * Asks the standby to make the sets live, which matters with {@code restore: manual}. A standby
-     * of an earlier release does not know the call; {@link #recordHandOver} verifies either way.
+     * Asks the standby to make the sets live, which matters with {@code restore: manual}. {@link
+     * #recordHandOver} verifies the result.
      */
     private List<CopyRunView.Part> restore(
             InstanceConfiguration instance, Map<String, String> sets) {

@@ -49,7 +49,7 @@ final class JoinLine {
      * What makes it that member.
      *
      * @param refusal why not; null if it is welcome, and then the rest is there
-     * @param files restored from a cluster backup; null from an earlier release
+     * @param files restored from a cluster backup
      */
     record Welcome(
             String refusal, Map<String, String> nodeFile, String secret, List<HostFile> files) {}

@@ -14,7 +14,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** The side of the host that becomes a member: it writes nothing before both have proven. */
 public final class Joining implements AutoCloseable {
@@ -81,10 +80,7 @@ public final class Joining implements AutoCloseable {
         if (welcome.refusal() != null) {
             throw new IOException(welcome.refusal());
         }
-        return new Membership(
-                welcome.nodeFile(),
-                welcome.secret(),
-                Objects.requireNonNullElse(welcome.files(), List.of()));
+        return new Membership(welcome.nodeFile(), welcome.secret(), welcome.files());
     }
 
     /** Says that everything is on disk; the seat is taken from then on. */

@@ -154,7 +154,7 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * As {@link #ask}, but empty if the peer is down, cut off, refuses, or is of an older release.
+     * As {@link #ask}, but empty if the peer is down, cut off, refuses, or does not know the call.
      */
     public <Q, R> Optional<R> tryAsk(
             NodeName peer, PeerEndpoint<Q, R> endpoint, Q body, Duration limit) {

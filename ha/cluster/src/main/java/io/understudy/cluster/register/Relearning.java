@@ -1,7 +1,6 @@
 package io.understudy.cluster.register;
 
 import io.understudy.cluster.peer.PeerClient;
-import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.PeerResponse;
 import io.understudy.core.node.NodeName;
 import java.time.Duration;
@@ -48,19 +47,11 @@ public final class Relearning {
             for (NodeName peer : from) {
                 all.add(
                         client.call(peer, voter.endpoint(RegisterProtocol.KEYS), null, limit)
-                                .exceptionallyCompose(error -> noKeysIfUnknown(voter, error))
                                 .thenCompose(keys -> registers(voter, peer, keys.keys()))
                                 .toCompletableFuture());
             }
         }
         return sum(all);
-    }
-
-    /** A voter of an earlier release has promised nothing about a document that it lacks. */
-    private static CompletionStage<Keys> noKeysIfUnknown(RegisterVoter voter, Throwable error) {
-        return PeerException.isUnknown(error, voter.endpoint(RegisterProtocol.KEYS))
-                ? CompletableFuture.completedFuture(new Keys(List.of()))
-                : CompletableFuture.failedFuture(error);
     }
 
     private CompletionStage<Integer> registers(

@@ -16,11 +16,6 @@ public record NodeWord(String node, String phase, List<String> stops, Phrase tro
     /** Among the stops of a node that no longer renews what it reports. */
     public static final String STALE = "REPORT STALE";
 
-    /** Takes no stops for none: a node of an older version tells of none. */
-    public NodeWord {
-        stops = stops == null ? List.of() : List.copyOf(stops);
-    }
-
     boolean isStopped(String action) {
         return stops.stream().anyMatch(stop -> stop.startsWith(action + " "));
     }

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * status page and of {@code understudy status}. Names of states and reasons are the enum names;
  * faces translate them. Nullable members are null where there is nothing to say. {@code headline}:
  * the most urgent alarm's, else the gravest instance's; null where there is neither. {@code
- * casting}: null with a witness. {@code protection}: null from a node of an older version.
+ * casting}: null with a witness.
  */
 public record ClusterView(
         String cluster,
@@ -32,11 +32,6 @@ public record ClusterView(
         CastingView casting,
         ProtectionView protection,
         List<AlarmView> alarms) {
-
-    /** A node of an earlier release lists no alarms. */
-    public ClusterView {
-        alarms = alarms == null ? List.of() : List.copyOf(alarms);
-    }
 
     /** Returns the same view with these alarms and this headline. */
     public ClusterView withAlarms(List<AlarmView> open, Headline first) {
@@ -143,11 +138,6 @@ public record ClusterView(
             String loss,
             HazelcastView hazelcast) {
 
-        /** Takes no paths for none: a node of an older version tells of none. */
-        public Member {
-            paths = paths == null ? List.of() : List.copyOf(paths);
-        }
-
         /** Returns the same member with its Hazelcast membership. */
         public Member with(HazelcastView membership) {
             return new Member(
@@ -242,9 +232,8 @@ public record ClusterView(
      * matter, or null. {@code copies}: whether it has databases that are copied by schedule; what
      * there is to say of them is asked for by itself, as {@link CopiesView}. {@code cold}: whether
      * one of them comes from copies alone, so that a failover serves older data. {@code waiting}:
-     * changes of the configuration that what runs does not have yet. {@code headline}: null from a
-     * node of an older version. {@code provisional}: always false; programs written for version 0.1
-     * read it. {@code files}: the replicated directories on each node that is heard.
+     * changes of the configuration that what runs does not have yet. {@code files}: the replicated
+     * directories on each node that is heard.
      */
     public record Instance(
             String name,
@@ -281,12 +270,6 @@ public record ClusterView(
             List<Waiting> waiting,
             Headline headline,
             List<DirectoryView> files) {
-
-        /** Takes no changes that wait for none: a node of an older version tells of none. */
-        public Instance {
-            waiting = waiting == null ? List.of() : List.copyOf(waiting);
-            files = files == null ? List.of() : List.copyOf(files);
-        }
 
         /** Returns the same instance with its headline, and with what a loss would do. */
         public Instance with(Headline first, List<ExplanationView.Sentence> losses) {
@@ -355,7 +338,7 @@ public record ClusterView(
      * @param longestMillis the downtime at the longest, which is if the active host is lost
      * @param lossBytes the log that would be lost, where that is known
      * @param measuredMoves how many moves the times are based on. With 0 they follow from the
-     *     timers, and lack the start of the services. Null from earlier releases.
+     *     timers, and lack the start of the services.
      */
     public record Takeover(
             long expectedMillis,

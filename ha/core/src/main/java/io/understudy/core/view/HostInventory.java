@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * What is installed on a node's host and could be protected.
  *
- * @param complete false if the node did not answer, runs an older release, or could not list it
+ * @param complete false if the node did not answer, or could not list it
  * @param units its systemd services; none on a host without systemd
  * @param databases the servers in the distribution's usual places that are not adopted yet
  */

@@ -299,8 +299,8 @@ class InfoTest {
                 {"cluster": "campus", "node": "alpha", "version": "1.2",
                  "time": "2026-11-20T08:30:00Z", "configuration": "1.1", "redundant": true,
                  "members": [
-                  {"name": "alpha", "role": "PRIMARY", "address": "10.77.0.1", "contact": "SELF"},
-                  {"name": "beta", "role": "SECONDARY", "address": "10.77.0.2",
+                  {"name": "alpha", "paths": [], "role": "PRIMARY", "address": "10.77.0.1", "contact": "SELF"},
+                  {"name": "beta", "paths": [], "role": "SECONDARY", "address": "10.77.0.2",
                    "contact": "HEARD", "version": "1.2"}],
                  "groups": [{"name": "campus", "nodes": ["alpha", "beta"],
                   "states": [

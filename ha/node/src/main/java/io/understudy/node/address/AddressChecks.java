@@ -45,12 +45,7 @@ public record AddressChecks(
     /**
      * On the wire: a host's interfaces, whether its node may change addresses, and lacks the gate.
      */
-    record Told(boolean permitted, Boolean ungated, List<Card> interfaces) {
-        Told {
-            // A member of another version may not say.
-            ungated = Boolean.TRUE.equals(ungated);
-        }
-    }
+    record Told(boolean permitted, boolean ungated, List<Card> interfaces) {}
 
     /** On the wire: an interface; addresses as {@code ADDRESS/PREFIX}. */
     record Card(String name, List<String> addresses) {}

@@ -62,13 +62,13 @@ public final class AlarmExchange implements Alarms {
 
     private CompletableFuture<Void> exchangeWith(NodeName peer) {
         return client.call(peer, EXCHANGE, registry.report(), TIMEOUT)
-                .exceptionally(AlarmExchange::ofEarlierRelease)
+                .exceptionally(AlarmExchange::ofStartingNode)
                 .thenAccept(report -> registry.receive(peer.value(), report))
                 .toCompletableFuture();
     }
 
-    /** A node of an earlier release has no checks to report. */
-    private static Report ofEarlierRelease(Throwable error) {
+    /** A node that is still starting has no checks to report. */
+    private static Report ofStartingNode(Throwable error) {
         if (PeerException.isUnknown(error, EXCHANGE)) {
             return new Report(List.of(), AlarmHistory.EMPTY);
         }

@@ -104,7 +104,6 @@ public final class HistoryTask implements AutoCloseable {
                 .forEach(
                         (peer, online) -> {
                             if (online && instances.pull(peer)) {
-                                // A peer of an earlier release has neither.
                                 services.pull(peer);
                                 hosts.pull(peer);
                             } else {

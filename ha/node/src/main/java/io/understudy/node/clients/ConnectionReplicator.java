@@ -2,7 +2,6 @@ package io.understudy.node.clients;
 
 import io.understudy.cluster.peer.PeerClient;
 import io.understudy.cluster.peer.PeerEndpoint;
-import io.understudy.cluster.peer.PeerException;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.connection.ConnectionTable;
 import io.understudy.host.connection.TcpConnection;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -42,7 +40,6 @@ final class ConnectionReplicator {
     private long keepaliveAt;
     private int count;
     private volatile Optional<Phrase> problem = Optional.empty();
-    private final Set<NodeName> olderPeers = ConcurrentHashMap.newKeySet();
 
     ConnectionReplicator(ConnectionTable table, PeerClient client, LongSupplier nanos) {
         this.table = table;
@@ -53,11 +50,7 @@ final class ConnectionReplicator {
 
     /** Returns why a standby would not know all connections. Any thread. */
     Optional<Phrase> problem() {
-        return problem.or(
-                () ->
-                        olderPeers.stream()
-                                .findFirst()
-                                .map(peer -> Phrase.of("clients.older-peer", peer)));
+        return problem;
     }
 
     void replicate(List<InstanceClients> serving) {
@@ -67,12 +60,10 @@ final class ConnectionReplicator {
         if (keepalive) {
             keepaliveAt = nanos.getAsLong() + KEEPALIVE.toNanos();
         }
-        Set<NodeName> peers = new HashSet<>();
         Set<NodeName> failed = new HashSet<>();
         found.forEach(
                 (instance, connections) -> {
                     NodeName peer = instance.configuration().peerOf(client.node().name());
-                    peers.add(peer);
                     if (instance.found(connections)
                             && !instance.configuration().alone()
                             && !failed.contains(peer)
@@ -80,7 +71,6 @@ final class ConnectionReplicator {
                         failed.add(peer);
                     }
                 });
-        olderPeers.retainAll(peers);
     }
 
     private Map<InstanceClients, Set<TcpConnection>> scan(List<InstanceClients> serving) {
@@ -134,13 +124,9 @@ final class ConnectionReplicator {
                     break;
                 }
                 copy.apply(update);
-                olderPeers.remove(peer);
             }
             return true;
         } catch (IOException e) {
-            if (e.getCause() != null && PeerException.isUnknown(e.getCause(), UPDATE)) {
-                olderPeers.add(peer);
-            }
             // The update may still arrive, in place of the next one with its number.
             copy.clear();
             return false;

@@ -59,11 +59,11 @@ public final class Requests implements Actions {
     /** On the wire: an instance's name. */
     record Name(String instance) {}
 
-    /** On the wire: an operation's id, and the language to tell it in; none from an older node. */
+    /** On the wire: an operation's id, and the language to tell it in. */
     record Id(String id, String language) {
 
         Locale locale() {
-            return language == null ? Locale.ENGLISH : Locale.forLanguageTag(language);
+            return Locale.forLanguageTag(language);
         }
     }
 

@@ -98,13 +98,11 @@ public final class ServiceForwarder {
                         request.action().word(),
                         request.instance(),
                         request.service());
-        if (PeerException.isUnknown(error.getCause(), ACT)) {
-            return new RefusedException(
-                    ErrorCode.PEER_NOT_READY, Phrase.of("service.old-node", node), next);
-        }
+        // A node that is still starting does not know the call.
         boolean notSent =
-                error.getCause() instanceof PeerException failure
-                        && failure.kind() == PeerException.Kind.NOT_CONNECTED;
+                PeerException.isUnknown(error.getCause(), ACT)
+                        || (error.getCause() instanceof PeerException failure
+                                && failure.kind() == PeerException.Kind.NOT_CONNECTED);
         return new RefusedException(
                 notSent ? ErrorCode.PEER_NOT_READY : ErrorCode.OUTCOME_UNKNOWN,
                 Phrase.of(

@@ -14,10 +14,9 @@ import java.util.Map;
  *
  * @param role the member's role, as in its node file
  * @param instances by instance name
- * @param renewal rises every few seconds while the node checks its instances; null from release
- *     f481223b and earlier
+ * @param renewal rises every few seconds while the node checks its instances
  */
-public record NodeReport(String role, Map<String, OfInstance> instances, Long renewal) {
+public record NodeReport(String role, Map<String, OfInstance> instances, long renewal) {
 
     /**
      * One instance on the node.
@@ -40,9 +39,8 @@ public record NodeReport(String role, Map<String, OfInstance> instances, Long re
      * @param waiting changes of the configuration that what runs there does not have yet
      * @param trouble what failed there, in words that outlive the service's own; null: nothing did
      * @param stops what stops it from what, as {@link io.understudy.core.explain.NodeWord#stops}
-     * @param frozen whether its processes are frozen; false from release f481223b and earlier
-     * @param standbyFaults why its standby databases could not serve, by name; empty from release
-     *     1.0.0 and earlier
+     * @param frozen whether its processes are frozen
+     * @param standbyFaults why its standby databases could not serve, by name
      */
     public record OfInstance(
             Phase phase,
@@ -67,22 +65,10 @@ public record NodeReport(String role, Map<String, OfInstance> instances, Long re
             @EnglishInJson Phrase trouble,
             List<String> stops,
             List<DirectoryView> files,
-            Boolean frozen,
+            boolean frozen,
             Map<String, Phrase> standbyFaults,
-            Boolean overloaded,
-            Boolean cannotPublish) {
-
-        /** One of an earlier version does not tell everything. */
-        public OfInstance {
-            standbyFaults = standbyFaults == null ? Map.of() : Map.copyOf(standbyFaults);
-            frozen = Boolean.TRUE.equals(frozen);
-            overloaded = Boolean.TRUE.equals(overloaded);
-            cannotPublish = Boolean.TRUE.equals(cannotPublish);
-            files = files == null ? List.of() : List.copyOf(files);
-            stops = stops == null ? List.of() : List.copyOf(stops);
-            waiting = waiting == null ? List.of() : List.copyOf(waiting);
-            addresses = addresses == null ? List.of() : List.copyOf(addresses);
-        }
+            boolean overloaded,
+            boolean cannotPublish) {
 
         /**
          * Returns what the node does with the instance, for the states that are derived from it.

@@ -36,7 +36,7 @@ public final class PeerProblem {
         if (report.trouble() != null) {
             return Optional.of(Phrase.of("on-node-said", node, report.trouble()));
         }
-        // A node of an earlier version only has what still stands at its services.
+        // Without a recorded cause, name what has failed now.
         List<Phrase> found = new ArrayList<>();
         for (ClusterView.Database d : report.databases()) {
             if (d.problem() != null) {

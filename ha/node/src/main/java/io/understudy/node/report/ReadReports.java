@@ -38,7 +38,7 @@ public final class ReadReports {
         return known.content();
     }
 
-    /** Returns whether a peer that renews its reports has not done so in time. */
+    /** Returns whether a peer has not renewed its report in time. */
     public boolean isStale(NodeName peer, Moment now) {
         Read known = newest.get(peer);
         return known != null

@@ -19,12 +19,7 @@ import java.util.Properties;
 record HealthClient(Path file) {
 
     /** The service's response; see {@code io.understudy.part.health.Health}. */
-    record Response(Result health, String keyFingerprint, List<ReportedFault> faults) {
-        Response {
-            // Earlier releases report none.
-            faults = faults == null ? List.of() : faults;
-        }
-    }
+    record Response(Result health, String keyFingerprint, List<ReportedFault> faults) {}
 
     /** The status, and the key and values of the text that describes the problem. */
     record Result(String status, String problem, List<Object> values) {

@@ -37,7 +37,7 @@ public record HostChecks(Children children, Path data) {
      *
      * @param field where in the group file: the instance, a dot, and what of it
      * @param sentence cause, object, next step, in English
-     * @param told the same for every language; null from an older node
+     * @param told the same for every language
      */
     public record Lack(String field, String sentence, Phrase told) {
 
@@ -47,7 +47,7 @@ public record HostChecks(Children children, Path data) {
 
         /** Returns the sentence in as many languages as this version can tell it. */
         public Phrase words() {
-            return told != null && told.known() ? told : Phrase.plain(sentence);
+            return told.known() ? told : Phrase.plain(sentence);
         }
     }
 

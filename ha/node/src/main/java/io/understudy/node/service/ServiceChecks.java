@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -36,7 +35,7 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
     /** On the wire: group files. */
     record Asked(String groups) {}
 
-    /** On the wire; an older node may send only {@code lacks}. */
+    /** On the wire. */
     record Told(
             List<HostChecks.Lack> lacks,
             List<HostChecks.Unfreezable> unfreezable,
@@ -116,7 +115,7 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
     }
 
     private static void add(Findings found, NodeName node, Told told) {
-        List<ContainerSurvey> surveys = Objects.requireNonNullElse(told.surveys(), List.of());
+        List<ContainerSurvey> surveys = told.surveys();
         List<HostChecks.Lack> lacks = new ArrayList<>(told.lacks());
         for (ContainerSurvey survey : surveys) {
             String field = survey.instance() + ".services[" + survey.service() + "]";
@@ -125,8 +124,8 @@ public record ServiceChecks(NodeName self, HostChecks host, PeerServer server, P
         }
         found.lacks().put(node, lacks);
         found.surveys().put(node, surveys);
-        found.unfreezable().put(node, Objects.requireNonNullElse(told.unfreezable(), List.of()));
-        found.containers().addAll(Objects.requireNonNullElse(told.containers(), List.of()));
+        found.unfreezable().put(node, told.unfreezable());
+        found.containers().addAll(told.containers());
     }
 
     private static Set<NodeName> nodes(List<GroupConfiguration> groups) {

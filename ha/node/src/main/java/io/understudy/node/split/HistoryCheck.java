@@ -4,7 +4,6 @@ import io.understudy.cluster.casting.SettledSplit;
 import io.understudy.cluster.casting.SplitListener;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.PeerEndpoint;
-import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.instance.InstanceName;
@@ -153,28 +152,16 @@ public final class HistoryCheck implements SplitListener {
     private Optional<Instant> askToCompare(
             InstanceName instance, Map<String, String> positions, NodeName peer)
             throws IOException {
-        try {
-            return positions.isEmpty()
-                    ? Optional.empty()
-                    : Optional.ofNullable(
-                            peering.client()
-                                    .ask(
-                                            peer,
-                                            COMPARE,
-                                            new Positions(
-                                                    instance.value(), self().value(), positions),
-                                            COMPARE_LIMIT)
-                                    .splitAt());
-        } catch (IOException e) {
-            if (!PeerException.isUnknown(e.getCause(), COMPARE)) {
-                throw e;
-            }
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "node {0} is of a release that does not compare logs",
-                    peer);
-            return Optional.empty();
-        }
+        return positions.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(
+                        peering.client()
+                                .ask(
+                                        peer,
+                                        COMPARE,
+                                        new Positions(instance.value(), self().value(), positions),
+                                        COMPARE_LIMIT)
+                                .splitAt());
     }
 
     private Result compare(Positions other) throws IOException {

@@ -6,7 +6,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.node.report.NodeReport;
 import java.util.stream.Stream;
 
-/** Marks what a node has frozen. Its report does not, because older peers lack the word. */
+/** Marks what a node has frozen. */
 final class FrozenViews {
 
     private static final String FROZEN = "FROZEN";

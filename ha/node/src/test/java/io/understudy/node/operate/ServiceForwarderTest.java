@@ -108,10 +108,10 @@ class ServiceForwarderTest {
     }
 
     @Test
-    void aNodeOfAnEarlierReleaseIsNamedWithTheCommandToRunThere() throws Exception {
+    void aNodeThatIsStillStartingIsNamedWithTheCommandToRunThere() throws Exception {
         alpha.start();
         RefusedException refusal = refusal();
-        assertEquals("service.old-node", refusal.message().key(), refusal::getMessage);
+        assertEquals(ErrorCode.PEER_NOT_READY, refusal.code(), refusal::getMessage);
         assertTrue(refusal.next().toString().endsWith(": understudy service stop demo radius"));
     }
 

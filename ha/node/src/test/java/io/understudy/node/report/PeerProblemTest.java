@@ -37,7 +37,7 @@ class PeerProblemTest {
     }
 
     @Test
-    void anEarlierVersionSaysWhatStandsAtItsServices() {
+    void withoutARecordedCauseTheFailedServiceIsNamed() {
         String failed = SERVICE.formatted("FAILED", "\"exit status 1\"");
         assertEquals(Optional.of("On beta: web: exit status 1"), said("ACTIVE", failed, ""));
     }

@@ -34,10 +34,4 @@ class ReadReportsTest {
         receive(40, ",\"renewal\":8");
         assertFalse(reports.isStale(BETA, at(41)));
     }
-
-    @Test
-    void aReportOfAnEarlierReleaseDoesNotExpire() {
-        receive(1, "");
-        assertFalse(reports.isStale(BETA, at(3600)));
-    }
 }

@@ -83,7 +83,9 @@ class BuiltInBodyTest {
     }
 
     private void respond(String health) throws IOException {
-        response = ("{'health':{" + health + "},'keyFingerprint':'aa'}").replace('\'', '"');
+        response =
+                ("{'health':{" + health + "},'keyFingerprint':'aa','faults':[]}")
+                        .replace('\'', '"');
         Files.writeString(
                 directory.resolve("health"), "key=k\nport=" + endpoint.getAddress().getPort());
     }
@@ -142,8 +144,9 @@ class BuiltInBodyTest {
         BuiltInBody body = start("understudy", "radius");
         respond("'status':'HEALTHY','problem':'','values':[]");
         response =
-                "{'faults':[{'kind':'CLIENT','object':'hall'}],".replace('\'', '"')
-                        + response.substring(1);
+                response.replace(
+                        "\"faults\":[]",
+                        "'faults':[{'kind':'CLIENT','object':'hall'}]".replace('\'', '"'));
 
         assertEquals(ProbeResult.GOOD, lookAfter(body, 1));
         assertEquals("hall", pair.faults().get("chat").get(0).object());

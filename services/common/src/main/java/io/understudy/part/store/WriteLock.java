@@ -9,7 +9,6 @@ import java.sql.SQLException;
  */
 public final class WriteLock {
 
-    /** Earlier releases lock this key exclusively, for all services. */
     private static final int KEY = 0x1dea_aaad;
 
     private WriteLock() {}
@@ -18,8 +17,7 @@ public final class WriteLock {
     public static void acquire(Connection connection, PartDatabase database) throws SQLException {
         BoundSql.number(
                 connection,
-                "SELECT 1, pg_advisory_xact_lock_shared(?), pg_advisory_xact_lock(?, ?)",
-                (long) KEY,
+                "SELECT 1, pg_advisory_xact_lock(?, ?)",
                 KEY,
                 database.program().hashCode());
     }

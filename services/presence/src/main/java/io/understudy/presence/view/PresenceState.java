@@ -10,7 +10,7 @@ import java.util.List;
  *     availability
  * @param homeless how many users have no home, and so cannot log in
  * @param waiting how many messages no recipient has acknowledged yet
- * @param groups the one with the database first; none from a node of an earlier release
+ * @param groups the one with the database first
  */
 public record PresenceState(
         String domain,
@@ -26,6 +26,6 @@ public record PresenceState(
         String webClient) {
 
     public PresenceState {
-        groups = groups == null ? List.of() : List.copyOf(groups);
+        groups = List.copyOf(groups);
     }
 }

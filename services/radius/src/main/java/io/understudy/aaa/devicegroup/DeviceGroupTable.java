@@ -1,7 +1,6 @@
 package io.understudy.aaa.devicegroup;
 
 import io.understudy.aaa.policy.PolicyTables.DeviceGroupRow;
-import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.Schema;
 import java.sql.Connection;
@@ -18,12 +17,6 @@ public final class DeviceGroupTable {
     private static final Schema SCHEMA =
             new Schema(DeviceGroupTable.class, "understudy_huntgroup_schema", 1)
                     .extendedBy("huntgroup_totp");
-
-    /** The application name of the database connections of releases without device groups. */
-    private static final String OLDER_SERVER = "understudy-radius";
-
-    /** The same for releases whose device groups cannot demand one-time codes. */
-    private static final String SERVER_WITHOUT_TOTP = "understudy-radius-2";
 
     private DeviceGroupTable() {}
 
@@ -60,21 +53,5 @@ public final class DeviceGroupTable {
         return Stream.of((Object[]) row.getArray(column).getArray())
                 .map(value -> Objects.toString(value, ""))
                 .toList();
-    }
-
-    /** Fails while a server that would ignore a device group's restriction uses the database. */
-    public static void requireCurrentServers(Connection connection, boolean totp)
-            throws SQLException, ServiceException {
-        String older =
-                "SELECT count(*) FROM pg_stat_activity"
-                        + " WHERE datname = current_database() AND application_name = ANY (?)";
-        if (BoundSql.number(
-                        connection,
-                        older,
-                        totp ? List.of(OLDER_SERVER, SERVER_WITHOUT_TOTP) : List.of(OLDER_SERVER))
-                > 0) {
-            throw new ServiceException(
-                    ServiceException.Kind.MALFORMED_REQUEST, "aaa-device-group-older-server");
-        }
     }
 }

@@ -80,7 +80,7 @@ public record RadiusSettings(
         SessionAttributes sessionAttributes,
         Optional<DirectoryPlace> directory) {
 
-    /** By the number, the database shows whether an earlier release is still running. */
+    /** Version 1.1 takes a name without this number for that of an older server. */
     private static final String PROGRAM = "understudy-radius-3";
 
     /**

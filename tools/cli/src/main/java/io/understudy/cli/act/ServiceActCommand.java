@@ -64,7 +64,6 @@ public final class ServiceActCommand extends RemoteCommand {
         Duration limit = Durations.waitLimit(console, wait, USUAL_WAIT);
         NodeClient client = node.client(console);
         ClusterView view = view(client);
-        requireForwarding(view);
         if (console.terminal() && !yes && !action.equals("start")) {
             confirmInterruption(view);
         }
@@ -86,20 +85,6 @@ public final class ServiceActCommand extends RemoteCommand {
             query.add("node=" + RestPath.encoded(target));
         }
         return RestPath.ofService(instance, service) + "/" + action + query;
-    }
-
-    /**
-     * A node of an earlier release ignores {@code --node}, and would act on its own copy of a
-     * service that runs on both nodes. Only such a node reports no start mode for that copy.
-     */
-    private void requireForwarding(ClusterView view) {
-        boolean old =
-                copyOn(view, view.node())
-                        .filter(s -> s.mode() == null && (s.pid() != null || s.byHand()))
-                        .isPresent();
-        if (old && target != null && !target.equals(view.node())) {
-            throw console.failure(ExitCode.FAILED, "service.old-node", view.node(), target);
-        }
     }
 
     /** Warns and asks if the command ends the process that serves the clients. */

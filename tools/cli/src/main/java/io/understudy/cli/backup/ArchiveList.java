@@ -9,8 +9,6 @@ import io.understudy.cli.show.Bytes;
 import io.understudy.cli.text.Columns;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
-import java.util.List;
-import java.util.Objects;
 
 /** Shows the state of cluster backups, and the archives on the nodes and off site. */
 public record ArchiveList(Console console) {
@@ -42,8 +40,7 @@ public record ArchiveList(Console console) {
                                     + one.path()
                                     + remark(one));
         }
-        for (BackupArchive one :
-                Objects.requireNonNullElse(found.offSite(), List.<BackupArchive>of())) {
+        for (BackupArchive one : found.offSite()) {
             console.out()
                     .println(
                             one.created()

@@ -145,17 +145,14 @@ public final class ScheduleBackupCommand extends RemoteCommand {
                 schedule.directory(),
                 schedule.keep(),
                 Objects.requireNonNullElse(schedule.nextRun(), "-"));
-        // A node of an earlier release has no further settings.
-        if (schedule.offSite() != null) {
-            console.say(
-                    "archive.options",
-                    schedule.offSite(),
-                    schedule.offSiteKeep(),
-                    schedule.pointInTime() ? "on" : "off",
-                    schedule.drill(),
-                    schedule.compare(),
-                    schedule.exclude().isEmpty() ? "-" : String.join(", ", schedule.exclude()));
-        }
+        console.say(
+                "archive.options",
+                schedule.offSite(),
+                schedule.offSiteKeep(),
+                schedule.pointInTime() ? "on" : "off",
+                schedule.drill(),
+                schedule.compare(),
+                schedule.exclude().isEmpty() ? "-" : String.join(", ", schedule.exclude()));
         BackupStorage storage = schedule.storage();
         if (storage != null) {
             console.say(

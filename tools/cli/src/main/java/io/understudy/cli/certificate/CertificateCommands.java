@@ -115,7 +115,6 @@ public final class CertificateCommands extends CommandGroup {
             }
         }
         body.put("pem", pem.toString());
-        // An older node refuses fields that it does not know, so none is sent without need.
         if (body.containsKey("pkcs12") || pem.indexOf("ENCRYPTED") >= 0) {
             body.put("password", password(passwordFile));
         }

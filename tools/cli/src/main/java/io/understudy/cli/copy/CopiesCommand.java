@@ -58,7 +58,7 @@ public final class CopiesCommand extends WatchedCommand {
         try {
             ClusterBackupView view =
                     client.as(client.get(ClusterBackupCommands.PATH), ClusterBackupView.class);
-            return view.stores() == null ? List.of() : CoverageCommand.lines(console, client, view);
+            return CoverageCommand.lines(console, client, view);
         } catch (Failure refused) {
             // A role may see the sets but not the archives.
             return List.of(refused.getMessage());

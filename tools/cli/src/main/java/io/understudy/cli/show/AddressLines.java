@@ -28,8 +28,7 @@ final class AddressLines {
         if (instance.addresses().isEmpty()) {
             return lines;
         }
-        List<ClusterView.Address> here =
-                instance.addressStates() == null ? List.of() : instance.addressStates();
+        List<ClusterView.Address> here = instance.addressStates();
         if (here.isEmpty()) {
             String all = String.join(", ", instance.addresses());
             add(lines, words.text("status.addresses", all), UnaryOperator.identity());

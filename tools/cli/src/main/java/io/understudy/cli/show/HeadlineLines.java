@@ -202,8 +202,7 @@ public final class HeadlineLines {
     }
 
     private UnaryOperator<String> paint(Headline headline) {
-        // A node of an earlier version does not weigh it.
-        return switch (String.valueOf(headline.gravity())) {
+        return switch (headline.gravity()) {
             case "GOOD", "AWAY" -> style::good;
             case "ALARM" -> style::bad;
             default -> style::warning;

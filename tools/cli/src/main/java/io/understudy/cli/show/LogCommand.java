@@ -48,10 +48,6 @@ public final class LogCommand extends RemoteCommand {
         JsonNode first =
                 client.get(path + "?lines=" + wanted + (source == null ? "" : nodeQuery(source)));
         String shown = first.path("node").asText();
-        if (source != null && !source.equals(shown)) {
-            // A node of an earlier release ignores the parameter and answers with its own log.
-            throw console.failure(ExitCode.FAILED, "log.old-node", shown, source);
-        }
         if (!node.json()) {
             console.err().println(console.messages().text("log.of", service, shown));
         }

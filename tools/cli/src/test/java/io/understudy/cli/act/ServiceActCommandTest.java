@@ -27,7 +27,6 @@ class ServiceActCommandTest {
     private FakeNode node;
     private Terminal terminal;
     private String active = "alpha";
-    private String mode = "\"AUTOMATIC\"";
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
@@ -50,12 +49,12 @@ class ServiceActCommandTest {
     private void isSeen(String condition, int pid) {
         String service =
                 """
-                {"name": "web", "node": "%s", "condition": "%s", "pid": %d, "mode": %s, "problem": "exit 1"}\
+                {"name": "web", "node": "%s", "condition": "%s", "pid": %d, "mode": "AUTOMATIC", "problem": "exit 1"}\
                 """;
         String services =
-                service.formatted("beta", "RUNNING", 9, mode)
+                service.formatted("beta", "RUNNING", 9)
                         + ","
-                        + service.formatted("alpha", condition, pid, mode);
+                        + service.formatted("alpha", condition, pid);
         node.answers(
                 "GET /api/v1/cluster",
                 200,
@@ -155,14 +154,6 @@ class ServiceActCommandTest {
                 "{\"node\": \"beta\"}");
         assertEquals(ExitCode.DONE, run("start", "--node", "beta", "--wait", "5s"), terminal.err());
         assertTrue(terminal.out().contains("Starting web of nms on beta"), terminal.out());
-    }
-
-    @Test
-    void aNodeThatWouldStopItsOwnCopyInsteadIsNotAsked() {
-        mode = "null";
-        isSeen("RUNNING", 5);
-        assertEquals(ExitCode.FAILED, run("stop", "--node", "beta"));
-        assertEquals(List.of("GET /api/v1/cluster"), node.calls());
     }
 
     private int restartAtTerminal(String options) {

@@ -5,17 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.core.service.ServiceEnd;
 import io.understudy.core.view.ClusterView;
+import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EndedCommandTest {
 
-    private static final String ENDED = "service 'command': " + ServiceEnd.said(0);
+    private static final Phrase ENDED = Phrase.of("heard.service", "command", ServiceEnd.said(0));
 
     @Test
     void whatEndsAgainAndAgainIsToldWithItsStatus() throws IOException {
-        EndedCommand ended = new EndedCommand("alpha", Optional.of(0), ENDED);
+        EndedCommand ended = new EndedCommand("alpha", Optional.of(0), ENDED.toString());
         assertEquals(Optional.of(ended), EndedCommand.in(view("command", "DOWN", 2, ENDED)));
         assertEquals(Optional.of(ended), EndedCommand.in(view("command", "FAILED", 0, ENDED)));
     }
@@ -24,7 +25,8 @@ class EndedCommandTest {
     void whatCannotEvenBeStartedHasNoStatus() throws IOException {
         EndedCommand ended = new EndedCommand("alpha", Optional.empty(), "no such file");
         assertEquals(
-                Optional.of(ended), EndedCommand.in(view("command", "DOWN", 3, "no such file")));
+                Optional.of(ended),
+                EndedCommand.in(view("command", "DOWN", 3, Phrase.plain("no such file"))));
     }
 
     @Test
@@ -34,12 +36,18 @@ class EndedCommandTest {
         assertEquals(Optional.empty(), EndedCommand.in(view("ticket-desk", "FAILED", 3, ENDED)));
     }
 
-    private static ClusterView view(String service, String condition, int restarts, String problem)
+    private static ClusterView view(String service, String condition, int restarts, Phrase problem)
             throws IOException {
         String told =
                 "{'groups':[{'instances':[{'services':[{'name':'%s','node':'alpha',"
-                        + "'condition':'%s','restarts':%d,'problem':\"%s\"}]}]}]}";
-        String json = told.replace('\'', '"').formatted(service, condition, restarts, problem);
+                        + "'condition':'%s','restarts':%d,'problem':'-','problemMessage':%s}]}]}]}";
+        String json =
+                told.replace('\'', '"')
+                        .formatted(
+                                service,
+                                condition,
+                                restarts,
+                                NodeClient.JSON.writeValueAsString(problem));
         return NodeClient.JSON.readValue(json, ClusterView.class);
     }
 }

@@ -66,6 +66,5 @@ class AddressLinesTest {
     @Test
     void whereItIsNowhereItIsOnlyNamed() throws Exception {
         assertEquals("Addresses: 10.77.0.100/24 dev eth0", shown("[]"));
-        assertEquals("Addresses: 10.77.0.100/24 dev eth0", shown("null"));
     }
 }

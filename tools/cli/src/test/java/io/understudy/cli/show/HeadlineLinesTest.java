@@ -25,7 +25,7 @@ class HeadlineLinesTest {
     private static List<String> lines(String... headlines) throws IOException {
         String json =
                 """
-                {"time": "2026-01-02T03:04:05Z", "headline": %s,
+                {"time": "2026-01-02T03:04:05Z", "headline": %s, "alarms": [],
                  "groups": [{"instances": [%s]}]}
                 """
                         .formatted(
@@ -78,13 +78,6 @@ class HeadlineLinesTest {
         assertEquals(
                 List.of("alpha serves nms.", "Start it."),
                 lines(alone.formatted("GOOD", "5", "alpha serves nms.", "null")));
-    }
-
-    @Test
-    void aNodeOfAnEarlierVersionDoesNotWeighIt() throws IOException {
-        String former = DOWN.replace("\"gravity\": \"%s\", ", "");
-        assertEquals(
-                "nms is DOWN.", lines(former.formatted("null", "nms is DOWN.", "null")).get(0));
     }
 
     @Test

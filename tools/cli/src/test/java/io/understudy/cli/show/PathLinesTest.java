@@ -25,7 +25,7 @@ class PathLinesTest {
         String view =
                 """
                 {"cluster": "campus", "node": "alpha", "version": "1", "redundant": true,
-                 "time": "2026-11-20T09:00:00Z", "groups": [],
+                 "time": "2026-11-20T09:00:00Z", "groups": [], "alarms": [],
                  "members": [{"name": "beta", "role": "SECONDARY", "address": "10.77.0.2",
                   "contact": "HEARD", "meanResponseMillis": 0.8, "jitterMillis": 0.2,
                   "version": "1", "paths": %s}]}
@@ -91,6 +91,7 @@ class PathLinesTest {
 
     @Test
     void withoutALinkThereIsNothingToSay() throws Exception {
-        assertEquals(shown("[]"), shown("null"));
+        List<String> lines = shown("[]");
+        assertTrue(lines.stream().noneMatch(line -> line.contains("link")), lines::toString);
     }
 }

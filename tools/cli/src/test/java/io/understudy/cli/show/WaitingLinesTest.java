@@ -36,9 +36,4 @@ class WaitingLinesTest {
         assertTrue(lines.get(0).contains("Service web on alpha still runs with its old settings"));
         assertEquals(command, lines.get(lines.size() - 1).strip());
     }
-
-    @Test
-    void aNodeOfAnEarlierVersionTellsOfNone() throws Exception {
-        assertEquals(List.of(), shown("{}"));
-    }
 }

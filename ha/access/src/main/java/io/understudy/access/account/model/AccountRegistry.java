@@ -40,7 +40,7 @@ public record AccountRegistry(
      */
     public record Ended(String session, long until) {}
 
-    /** Treats fields that an older member omitted as empty. */
+    /** Treats fields that a stored registry lacks as empty. */
     public AccountRegistry {
         accounts = accounts == null ? List.of() : List.copyOf(accounts);
         tokens = tokens == null ? List.of() : List.copyOf(tokens);

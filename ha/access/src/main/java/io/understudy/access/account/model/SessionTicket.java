@@ -14,7 +14,7 @@ import java.time.Instant;
  * @param active the time of the last user activity
  * @param proven the time of the last authentication
  * @param granted the role of an external user; null for a local account
- * @param subject the {@link Identity#id} of the user; null if an older member signed the ticket
+ * @param subject the {@link Identity#id} of the user
  */
 public record SessionTicket(
         String id,
@@ -49,9 +49,7 @@ public record SessionTicket(
 
     /** Returns whether its owner is this one, and not an earlier one with the same name. */
     public boolean belongsTo(Identity owner) {
-        return subject == null
-                ? began >= owner.created().getEpochSecond()
-                : subject.equals(owner.id());
+        return owner.id().equals(subject);
     }
 
     /** Returns the expiry time. */
