@@ -8,6 +8,8 @@ import io.understudy.cli.act.OperatorConsent;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.cli.text.CommandTexts;
+import io.understudy.cluster.witness.ProductVersion;
+import io.understudy.core.peer.VersionSkew;
 import io.understudy.core.procedure.MemberRelease;
 import io.understudy.core.procedure.Upgrade;
 import io.understudy.core.procedure.Upgrade.UpgradeState;
@@ -46,6 +48,7 @@ public abstract class UpgradeCommand extends RemoteCommand {
 
     /** Shows the plan, and fails if it has an obstacle. */
     final JsonNode plan(NodeClient client, boolean failback) {
+        requireSupportedVersion(client);
         JsonNode answer = client.waiting(CHECK_LIMIT).get(PATH + "/plan?failback=" + failback);
         UpgradePlan plan = client.as(answer, UpgradePlan.class);
         if (plan.obstacle() != null) {
@@ -66,6 +69,17 @@ public abstract class UpgradeCommand extends RemoteCommand {
             console.say("upgrade.outages");
         }
         return answer;
+    }
+
+    /** A node that is too old for a rolling upgrade may not even have the route for a plan. */
+    private void requireSupportedVersion(NodeClient client) {
+        JsonNode cluster = client.get("/api/v1/cluster");
+        String running = cluster.path("version").asText();
+        String own = ProductVersion.current();
+        if (VersionSkew.isEarlier(running, own) && !VersionSkew.between(running, own).allowed()) {
+            Phrase why = Phrase.of("upgrade.too-far", cluster.path("node").asText(), running, own);
+            throw console.failure(ExitCode.FAILED, "upgrade.refused", text(why));
+        }
     }
 
     /** Shows the progress until it ends or pauses. Fails unless it ends as wanted. */
