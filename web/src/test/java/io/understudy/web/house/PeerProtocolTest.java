@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * During a rolling upgrade, members of two releases talk to each other. Each message of release
- * f481223b must still be readable, and today's types must still write every field of it.
+ * 1.1.0 must still be readable, and today's types must still write every field of it.
  */
 class PeerProtocolTest {
     private static final Map<String, PeerEndpoint<?, ?>> ENDPOINTS = new TreeMap<>();
@@ -71,7 +71,7 @@ class PeerProtocolTest {
 
     static List<JsonNode> released() throws IOException {
         try (InputStream in =
-                PeerProtocolTest.class.getResourceAsStream("peer-messages-f481223b.jsonl")) {
+                PeerProtocolTest.class.getResourceAsStream("peer-messages-1.1.0.jsonl")) {
             return Json.STRICT.readerFor(JsonNode.class).<JsonNode>readValues(in).readAll();
         }
     }
@@ -81,7 +81,7 @@ class PeerProtocolTest {
     void aReleasedMessageIsReadAndWrittenWithAllItsFields(JsonNode message) throws IOException {
         String key = message.get("endpoint").asText();
         PeerEndpoint<?, ?> endpoint = ENDPOINTS.get(key);
-        assertNotNull(endpoint, key + " is gone, but members of f481223b use it");
+        assertNotNull(endpoint, key + " is gone, but members of 1.1.0 use it");
 
         assertRoundTrip(key + " request", message.get("request"), endpoint.request());
         assertRoundTrip(key + " response", message.get("response"), endpoint.response());
@@ -93,42 +93,7 @@ class PeerProtocolTest {
         released().forEach(message -> newer.remove(message.get("endpoint").asText()));
 
         assertEquals(
-                new TreeSet<>(
-                        Set.of(
-                                "call /alarms",
-                                "call /availability/hosts",
-                                "call /availability/services",
-                                "call /clients/connections",
-                                "call /configuration/features",
-                                "call /member/release",
-                                "call /member/restart",
-                                "call /publish/probe",
-                                "stream /rehearsal/crash",
-                                "stream /publish/check",
-                                "stream /cluster-backup/database-slowly",
-                                "stream /cluster-backup/discard",
-                                "stream /cluster-backup/pack",
-                                "stream /cluster-backup/probe",
-                                "stream /cluster-backup/replace",
-                                "stream /cluster-backup/restore",
-                                "stream /cluster-backup/state",
-                                "stream /cluster-backup/uncopied",
-                                "stream /pairing/inventory",
-                                "stream /configuration-history",
-                                "stream /content-check/rows",
-                                "stream /content-check/start",
-                                "stream /history/compare",
-                                "stream /history/positions",
-                                "stream /tasks",
-                                "stream /service/act",
-                                "stream /service/survey",
-                                "stream /application",
-                                "stream /application/packages",
-                                "stream /files/unsent",
-                                "stream /files/unsent/read",
-                                "stream /files/unsent/done",
-                                "stream /rehearsal/write",
-                                "stream /service/image")),
+                Set.of(),
                 newer,
                 "Callers of a new endpoint must cope with a peer that does not know it; then list it here.");
     }
