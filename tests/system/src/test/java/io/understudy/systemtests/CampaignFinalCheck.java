@@ -22,9 +22,9 @@ record CampaignFinalCheck(CampaignSite site) {
             "echo 'a long passphrase for the backup' > passphrase\nunderstudy backup create"
                     + ARCHIVE;
 
-    /** No address is configured manually, and all members have the same version. */
+    /** No address is configured manually, and all members encrypt. */
     private static final String WRONG_ADVICE =
-            "sed -n '/configured manually/p; /older version/p' /var/lib/understudy/logs/server.*.log";
+            "sed -n '/configured manually/p; /are not encrypted/p' /var/lib/understudy/logs/server.*.log";
 
     void run() throws IOException {
         site.awaitRedundancy();
