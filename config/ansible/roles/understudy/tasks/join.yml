@@ -11,7 +11,7 @@
       - hostvars[understudy_primary].understudy_node_file.stat.exists or not understudy_node_file.stat.exists
     fail_msg: >-
       This host belongs to a cluster, and another one has no node file. Replace a lost host with
-      "understudy invite NAME --recover"; see docs/operate/replace-node.md.
+      "understudy cluster invite NAME --recover"; see docs/operate/replace-node.md.
     quiet: true
 
 - name: Set up the primary
@@ -32,7 +32,7 @@
     - name: Invite them
       ansible.builtin.command:
         argv: >-
-          {{ ['sh', '-c', 'umask 077; exec understudy invite "$@" > /run/understudy-invitation 2>&1', 'sh']
+          {{ ['sh', '-c', 'umask 077; exec understudy cluster invite "$@" > /run/understudy-invitation 2>&1', 'sh']
              + ansible_play_hosts | difference([understudy_primary]) | map('extract', hostvars)
                | rejectattr('understudy_node_file.stat.exists')
                | map(attribute='understudy_member') | map('regex_replace', '@.*', '') | list }}

@@ -1,7 +1,7 @@
 ---
-- name: Run understudy enable
+- name: Run understudy service enable
   ansible.builtin.command:
-    argv: "{{ ['understudy', 'enable', item.key, '--yes', '--json'] + item.value | default([], true) }}"
+    argv: "{{ ['understudy', 'service', 'enable', item.key, '--yes', '--json'] + item.value | default([], true) }}"
   loop: "{{ understudy_services | dict2items }}"
   loop_control:
     label: "{{ item.key }}"

@@ -151,7 +151,8 @@ class AccountTotpTest {
 
     @Test
     void rootResetsALostTokenAndTheAuditLogHasNoSecret() throws Exception {
-        new CommandRunner(server.request("").build().uri(), tokenFile).run("people reset-totp ann");
+        new CommandRunner(server.request("").build().uri(), tokenFile)
+                .run("access users reset-totp ann");
         assertEquals(401, send("GET", "/cluster", Map.of()).statusCode());
         ok(signIn(""));
         String audit = server.get("/audit").body();

@@ -53,13 +53,15 @@ class AlarmCommandsTest {
     void checkExitsAsANagiosPluginWhileStatusExitsWithZero() {
         assertEquals(
                 "UNDERSTUDY OK - No alarms are open. | alarms=0;;0;0 warnings=0;0;;0 silenced=0;;;0\n",
-                command.run("check"));
+                command.run("alarms check"));
         raise(undelivered("duty", Severity.WARNING));
         assertContains(
-                command.run(1, "", "check"), "UNDERSTUDY WARNING - Alerts to duty", "warnings=1;");
+                command.run(1, "", "alarms check"),
+                "UNDERSTUDY WARNING - Alerts to duty",
+                "warnings=1;");
 
         raise(undelivered("duty", Severity.WARNING), undelivered("a|b\nc", Severity.ALARM));
-        String critical = command.run(2, "", "check");
+        String critical = command.run(2, "", "alarms check");
         assertTrue(critical.startsWith("UNDERSTUDY CRITICAL - Alerts to a/b c"), critical);
         assertEquals(3, critical.lines().count(), critical);
         assertEquals(critical.indexOf('|'), critical.lastIndexOf('|'), critical);
@@ -73,8 +75,8 @@ class AlarmCommandsTest {
     @Test
     void checkIsUnknownWithoutAnAnswerOrWithWrongUsage() {
         server.node.failure = new IllegalStateException("broken");
-        assertContains(command.run(3, "", "check"), "UNDERSTUDY UNKNOWN - ");
-        command.run(3, "", "check --no-such-option");
+        assertContains(command.run(3, "", "alarms check"), "UNDERSTUDY UNKNOWN - ");
+        command.run(3, "", "alarms check --no-such-option");
     }
 
     @Test
@@ -86,15 +88,15 @@ class AlarmCommandsTest {
                 command.run("alarms acknowledge " + id + " --comment mine"),
                 "Acknowledged by",
                 "mine");
-        command.run(1, "", "check");
+        command.run(1, "", "alarms check");
 
         command.run("alarms silence " + id + " --for 2h");
         assertEquals("2026-01-01T02:00:00Z", server.node.view().alarms().get(0).note().until());
-        assertContains(command.run("check"), "silenced=1;");
+        assertContains(command.run("alarms check"), "silenced=1;");
         assertContains(command.run("status"), "Alerts to duty", "Silenced by");
 
         command.run("alarms resume " + id);
-        command.run(1, "", "check");
+        command.run(1, "", "alarms check");
     }
 
     @Test

@@ -64,7 +64,10 @@ public record CommandRunner(URI application, Path tokenFile) {
                 .untilAsserted(
                         () ->
                                 assertContains(
-                                        run(accepted ? 0 : 1, password, "aaa test-login " + user),
+                                        run(
+                                                accepted ? 0 : 1,
+                                                password,
+                                                "radius test-login " + user),
                                         expected));
     }
 

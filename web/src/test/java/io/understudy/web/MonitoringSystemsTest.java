@@ -101,7 +101,7 @@ class MonitoringSystemsTest {
         try (RestServer server = new RestServer(token)) {
             String created =
                     new CommandRunner(server.page(), token)
-                            .run("people token add nagios viewer --days 366 --json");
+                            .run("access tokens add nagios viewer --days 366 --json");
             Path viewer =
                     Files.writeString(
                             directory.resolve("viewer"),
@@ -117,7 +117,7 @@ class MonitoringSystemsTest {
     }
 
     private static String check(CommandRunner nagios, int exitCode) throws IOException {
-        String first = nagios.run(exitCode, "", "check").lines().findFirst().orElseThrow();
+        String first = nagios.run(exitCode, "", "alarms check").lines().findFirst().orElseThrow();
         return run("perl", "-e", PARSE_PERFORMANCE_DATA, first.substring(first.indexOf('|') + 1));
     }
 

@@ -333,7 +333,8 @@ class PeopleTest {
         assertTrue(token.matches("understudy_[A-Za-z0-9_-]{43}"), made.body());
         assertFalse(server.get("/people/tokens").body().contains(token));
         assertEquals(202, asProgram(token, "/node/stop", "{}").statusCode());
-        RestTest.problem(403, ErrorCode.PASSWORD_NEEDED, asProgram(token, "/store/reset", "{}"));
+        RestTest.problem(
+                403, ErrorCode.PASSWORD_NEEDED, asProgram(token, "/instances/nms/readmit", "{}"));
         String another = json("name", "x");
         RestTest.problem(403, ErrorCode.FORBIDDEN, asProgram(token, "/people/tokens", another));
         server.node.everybody.pass(Duration.ofDays(90));

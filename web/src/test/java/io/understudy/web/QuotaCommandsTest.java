@@ -76,29 +76,29 @@ class QuotaCommandsTest {
     }
 
     private static String createBatch(String arguments) {
-        return command.run("aaa vouchers create " + arguments).split(" ", 4)[2];
+        return command.run("radius vouchers create " + arguments).split(" ", 4)[2];
     }
 
     @Test
     void aUsersOwnQuotaReplacesTheGroupsAndOtherEditsKeepBoth() throws Exception {
         command.run(
-                "aaa quotas set --group home --quota Max-All-Octets=50GB --quota Max-Daily-Session=2h --throttle Filter-Id=slow");
-        command.run("aaa groups set home --vlan 7");
-        command.run(0, "secret", "aaa users add ann --groups home");
+                "radius quotas set --group home --quota Max-All-Octets=50GB --quota Max-Daily-Session=2h --throttle Filter-Id=slow");
+        command.run("radius groups set home --vlan 7");
+        command.run(0, "secret", "radius users add ann --groups home");
         addSession("ANN@campus", 1);
         addSession("ann@campus", 60_000_000_000L);
         awaitOutput(
-                "aaa quotas show ann",
+                "radius quotas show ann",
                 "Max-All-Octets 60.0 GB 50.0 GB",
                 "0:01:00 2:00:00",
                 "throttled");
 
         command.run(
-                "aaa quotas set --user ann --quota max-all-octets=0.1TB --send-remaining Max-All-Octets=Mikrotik-Total-Limit");
-        command.run("aaa users set ann --note raised");
-        awaitOutput("aaa quotas show ann", "60.0 GB 100.0 GB");
-        command.run("aaa quotas set --group home --quota Max-Daily-Session= --throttle=");
-        assertContains(command.run("aaa quotas list"), "home Max-All-Octets=50 GB - -");
+                "radius quotas set --user ann --quota max-all-octets=0.1TB --send-remaining Max-All-Octets=Mikrotik-Total-Limit");
+        command.run("radius users set ann --note raised");
+        awaitOutput("radius quotas show ann", "60.0 GB 100.0 GB");
+        command.run("radius quotas set --group home --quota Max-Daily-Session= --throttle=");
+        assertContains(command.run("radius quotas list"), "home Max-All-Octets=50 GB - -");
         command.awaitLogin("ann", "secret", true, "Tunnel-Private-Group-Id = 7");
     }
 
@@ -114,56 +114,57 @@ class QuotaCommandsTest {
         "--quota Max-All-Octets=1GB --pool missing, no IPv4 addresses"
     })
     void invalidLimitsAreRefusedWhole(String options, String cause) throws Exception {
-        assertContains(command.run(1, "", "aaa quotas set --group wrong " + options), cause);
+        assertContains(command.run(1, "", "radius quotas set --group wrong " + options), cause);
         assertNull(radius.query("SELECT id FROM radgroupcheck WHERE groupname = 'wrong'"));
     }
 
     @Test
     void poolsShowTheirUseAndKeepPrefixesApart() throws Exception {
-        command.run("aaa pools add vpn 10.8.0.0/24");
-        command.run("aaa pools add vpn \uff11\uff10.8.0.250-10.8.1.4");
-        command.run("aaa pools remove vpn 10.8.0.1-10.8.0.9");
+        command.run("radius pools add vpn 10.8.0.0/24");
+        command.run("radius pools add vpn \uff11\uff10.8.0.250-10.8.1.4");
+        command.run("radius pools remove vpn 10.8.0.1-10.8.0.9");
         assertContains(
-                command.run(1, "", "aaa pools add homes 2001:db8:100::/48"), "prefix length");
-        command.run("aaa pools add homes 2001:db8:100::/48 --prefix-length 56");
+                command.run(1, "", "radius pools add homes 2001:db8:100::/48"), "prefix length");
+        command.run("radius pools add homes 2001:db8:100::/48 --prefix-length 56");
         assertContains(
-                command.run(1, "", "aaa pools add links 2001:db8:100:300::/60 --prefix-length 64"),
+                command.run(
+                        1, "", "radius pools add links 2001:db8:100:300::/60 --prefix-length 64"),
                 "overlaps 2001:db8:100:300::/56");
         assertContains(
-                command.run(1, "", "aaa pools add links 2001:db8::/32 --prefix-length 64"),
+                command.run(1, "", "radius pools add links 2001:db8::/32 --prefix-length 64"),
                 "more than 65536");
-        assertContains(command.run(1, "", "aaa pools add vpn 10.9.0.7/24"), "not a range");
+        assertContains(command.run(1, "", "radius pools add vpn 10.9.0.7/24"), "not a range");
 
         addSession("bob", 0, "delegatedipv6prefix", "'2001:db8:100:200::/56'");
         radius.query(
                 "UPDATE radippool SET username = 'eve', expiry_time = now() + interval '1 day' WHERE framedipaddress = '10.8.0.77'");
         assertContains(
-                command.run("aaa pools list"),
+                command.run("radius pools list"),
                 "vpn 251 0 1 10.8.0.10-10.8.1.4",
                 "homes 256 1 0 2001:db8:100::/56-2001:db8:100:ff00::/56");
-        assertContains(command.run("aaa pools leases homes"), "2001:db8:100:200::/56 bob yes");
+        assertContains(command.run("radius pools leases homes"), "2001:db8:100:200::/56 bob yes");
 
         assertContains(
-                command.run(1, "", "aaa quotas set --group isp --delegated-prefix-pool vpn"),
+                command.run(1, "", "radius quotas set --group isp --delegated-prefix-pool vpn"),
                 "no IPv6 prefixes");
-        command.run("aaa quotas set --group isp --delegated-prefix-pool homes");
-        assertContains(command.run(1, "", "aaa pools remove homes"), "'isp' gets addresses");
-        command.run("aaa quotas set --group isp --delegated-prefix-pool=");
-        assertContains(command.run("aaa pools remove homes"), "Removed homes");
+        command.run("radius quotas set --group isp --delegated-prefix-pool homes");
+        assertContains(command.run(1, "", "radius pools remove homes"), "'isp' gets addresses");
+        command.run("radius quotas set --group isp --delegated-prefix-pool=");
+        assertContains(command.run("radius pools remove homes"), "Removed homes");
     }
 
     @Test
     void vouchersLogInKeepTheirValueAndAreRevoked() throws Exception {
-        assertContains(command.run(1, "", "aaa vouchers create pass --count 5"), "has no quota");
+        assertContains(command.run(1, "", "radius vouchers create pass --count 5"), "has no quota");
         command.run(
-                "aaa quotas set --group pass --quota Max-All-Octets=1GB --quota Expire-After=7d");
+                "radius quotas set --group pass --quota Max-All-Octets=1GB --quota Expire-After=7d");
         assertContains(
-                command.run(1, "", "aaa vouchers create pass --count 5 --expires 2020-01-01"),
+                command.run(1, "", "radius vouchers create pass --count 5 --expires 2020-01-01"),
                 "has passed");
         String id = createBatch("pass --count 1000 --title =1+1 --expires 2099-01-01");
         String first = "v" + id + "-0001";
         List<String[]> rows =
-                command.run("aaa vouchers export " + id)
+                command.run("radius vouchers export " + id)
                         .lines()
                         .skip(1)
                         .map(line -> line.replace("\"", "").split(",", -1))
@@ -177,24 +178,24 @@ class QuotaCommandsTest {
         command.awaitLogin(rows.get(0)[6].strip(), "any", true);
         command.awaitLogin(first, rows.get(1)[1], false);
 
-        command.run("aaa quotas set --group pass --quota Max-All-Octets=1MB");
+        command.run("radius quotas set --group pass --quota Max-All-Octets=1MB");
         addSession(first, 500_000_000);
         addSession("v" + id + "-0002", 1_000_000_000);
-        command.run(0, "private", "aaa users password v" + id + "-0003");
-        command.run("aaa users remove v" + id + "-0004");
+        command.run(0, "private", "radius users password v" + id + "-0003");
+        command.run("radius users remove v" + id + "-0004");
         assertContains(
-                command.run("aaa vouchers show " + id),
+                command.run("radius vouchers show " + id),
                 "0001 in use",
                 "500.0 MB",
                 "0002 used up",
                 "0004 deleted",
                 "0005 unused");
-        String unused = command.run("aaa vouchers export " + id);
+        String unused = command.run("radius vouchers export " + id);
         assertEquals(1 + 996, unused.lines().count());
         assertFalse(unused.contains("private") || unused.contains(code));
 
-        command.run(2, "", "aaa vouchers revoke " + id);
-        command.run("aaa vouchers revoke " + id + " " + first);
+        command.run(2, "", "radius vouchers revoke " + id);
+        command.run("radius vouchers revoke " + id + " " + first);
         command.awaitLogin(first, code, false, "lets nobody in");
         radius.awaitValue(
                 first,
@@ -205,7 +206,7 @@ class QuotaCommandsTest {
                 server.node.audit.records
                         + radius.query("SELECT string_agg(value, ' ') FROM radcheck");
         assertTrue(recorded.contains("/codes") && codes.stream().noneMatch(recorded::contains));
-        command.run("aaa vouchers remove " + id + " --yes");
+        command.run("radius vouchers remove " + id + " --yes");
         assertEquals(
                 "0",
                 radius.query(
@@ -237,20 +238,21 @@ class QuotaCommandsTest {
 
     @Test
     void aPlanThatNeedsNoPasswordGetsNoVouchers() throws Exception {
-        command.run("aaa quotas set --group open --quota Max-All-Octets=1GB");
+        command.run("radius quotas set --group open --quota Max-All-Octets=1GB");
         radius.query(
                 "INSERT INTO radgroupcheck (groupname, attribute, op, value) VALUES ('open', 'Auth-Type', ':=', 'Accept')");
         assertContains(
-                command.run(1, "", "aaa vouchers create open --count 1"), "would not be checked");
+                command.run(1, "", "radius vouchers create open --count 1"),
+                "would not be checked");
     }
 
     @Test
     void aVoucherIsRejectedWhereItsPlanDoesNotApply() throws Exception {
-        command.run("aaa quotas set --group lobby --quota Max-All-Octets=1GB");
-        command.run("aaa groups set lobby --vlan 99");
+        command.run("radius quotas set --group lobby --quota Max-All-Octets=1GB");
+        command.run("radius groups set lobby --vlan 99");
         String id = createBatch("lobby --count 1");
         String[] card =
-                command.run("aaa vouchers export " + id)
+                command.run("radius vouchers export " + id)
                         .lines()
                         .toList()
                         .get(1)
@@ -262,18 +264,18 @@ class QuotaCommandsTest {
                 "INSERT INTO radgroupcheck (groupname, attribute, op, value) VALUES ('lobby', 'NAS-Identifier', '==', 'hotspot')");
 
         command.awaitLogin(card[0], card[1], false, "lobby");
-        command.run("aaa vouchers remove " + id + " --yes");
+        command.run("radius vouchers remove " + id + " --yes");
     }
 
     @Test
     void aGroupsFirstRuleDoesNotHideALaterGroupUnlessItWasImported() throws Exception {
         radius.query(
                 "INSERT INTO radgroupcheck (groupname, attribute, op, value) VALUES ('suspended', 'Auth-Type', ':=', 'Reject'), ('imported', 'Simultaneous-Use', ':=', '3')");
-        command.run("aaa groups set students --vlan 5");
-        command.run("aaa groups set imported --vlan 6");
-        command.run("aaa quotas set --group capped --quota Max-All-Octets=1GB");
-        command.run(0, "secret", "aaa users add dee --groups students,capped,suspended");
-        command.run(0, "secret", "aaa users add eli --groups imported,suspended");
+        command.run("radius groups set students --vlan 5");
+        command.run("radius groups set imported --vlan 6");
+        command.run("radius quotas set --group capped --quota Max-All-Octets=1GB");
+        command.run(0, "secret", "radius users add dee --groups students,capped,suspended");
+        command.run(0, "secret", "radius users add eli --groups imported,suspended");
 
         command.awaitLogin("dee", "secret", false, "lets nobody in");
         command.awaitLogin("eli", "secret", true, "Tunnel-Private-Group-Id = 6");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RadiusCommandsTest {
 
     private static final Path DEBIAN = Path.of("/etc/freeradius/3.0");
-    private static final String IMPORT = "import freeradius ";
+    private static final String IMPORT = "radius import ";
 
     @TempDir private static Path data;
     private static RadiusFixture radius;
@@ -64,34 +64,34 @@ class RadiusCommandsTest {
 
     @Test
     void editingAUserOrGroupKeepsTheOtherFields() {
-        command.run("aaa groups set lab --vlan 30");
-        command.run("aaa groups set lab --max-sessions 2");
-        assertContains(command.run("aaa groups list"), "lab 0 30 - - 2");
+        command.run("radius groups set lab --vlan 30");
+        command.run("radius groups set lab --max-sessions 2");
+        assertContains(command.run("radius groups list"), "lab 0 30 - - 2");
         command.run(
                 0,
                 "first",
-                "aaa users add DOM\\eve --groups lab --vlan 7 --expires 2099-06-15 --blocked");
-        command.run(0, "second", "aaa users password DOM\\eve");
+                "radius users add DOM\\eve --groups lab --vlan 7 --expires 2099-06-15 --blocked");
+        command.run(0, "second", "radius users password DOM\\eve");
         assertContains(
-                command.run("aaa users show DOM\\eve"), "Blocked yes", "VLAN 7", "2099-06-1");
-        command.run("aaa users set DOM\\eve --no-blocked --vlan=");
+                command.run("radius users show DOM\\eve"), "Blocked yes", "VLAN 7", "2099-06-1");
+        command.run("radius users set DOM\\eve --no-blocked --vlan=");
         command.awaitLogin("DOM\\eve", "second", true, "Tunnel-Private-Group-Id = 30");
-        command.run("aaa users remove DOM\\eve");
-        assertContains(command.run(1, "", "aaa users show DOM\\eve"), "NOT_FOUND");
+        command.run("radius users remove DOM\\eve");
+        assertContains(command.run(1, "", "radius users show DOM\\eve"), "NOT_FOUND");
     }
 
     @Test
     void aClientIsFoundByItsAddressOrAUniqueName() throws Exception {
-        command.run(0, "one", "aaa clients add 127.9.0.1 --name hall --type h3c");
-        command.run(0, "two", "aaa clients add 127.9.0.10 --name hall");
-        assertContains(command.run(1, "", "aaa clients remove hall"), "2 clients");
-        command.run("aaa clients remove 127.9.0.10");
-        command.run(0, "three", "aaa clients secret hall");
-        assertContains(command.run(1, "", "aaa clients set hall --coa-port 70000"), "70000");
-        command.run("aaa clients set hall --coa-port 1700");
-        command.run("aaa clients set hall --message-authenticator yes");
-        assertContains(command.run("aaa clients list --json"), "1700");
-        assertContains(command.run("aaa clients list hall"), "hall 127.9.0.1 h3c yes");
+        command.run(0, "one", "radius clients add 127.9.0.1 --name hall --type h3c");
+        command.run(0, "two", "radius clients add 127.9.0.10 --name hall");
+        assertContains(command.run(1, "", "radius clients remove hall"), "2 clients");
+        command.run("radius clients remove 127.9.0.10");
+        command.run(0, "three", "radius clients secret hall");
+        assertContains(command.run(1, "", "radius clients set hall --coa-port 70000"), "70000");
+        command.run("radius clients set hall --coa-port 1700");
+        command.run("radius clients set hall --message-authenticator yes");
+        assertContains(command.run("radius clients list --json"), "1700");
+        assertContains(command.run("radius clients list hall"), "hall 127.9.0.1 h3c yes");
         assertEquals(
                 Optional.of("three"),
                 radius.cipher()
@@ -132,7 +132,7 @@ class RadiusCommandsTest {
         assertNull(values("SELECT id FROM radcheck WHERE username LIKE 'bulk%'"));
         radius.query("ALTER TABLE radcheck DROP CONSTRAINT refusal");
         command.run(IMPORT + "--users " + users);
-        String list = command.run("aaa users list bulk --limit 501");
+        String list = command.run("radius users list bulk --limit 501");
         assertEquals(501, list.lines().filter(line -> line.startsWith("bulk")).distinct().count());
         assertContains(list, "Only the first 501");
     }
@@ -201,7 +201,7 @@ class RadiusCommandsTest {
                         client + "client b { ipaddr = 127.6.0.2, secret = s }");
         String source = IMPORT + "--accept-differences --users " + users + " --clients " + clients;
         command.run(source);
-        command.run(0, "right", "aaa users add local");
+        command.run(0, "right", "radius users add local");
         command.awaitLogin("leaver", "right", true);
 
         Files.writeString(users, stays);
@@ -236,8 +236,8 @@ class RadiusCommandsTest {
         for (String user : List.of("backup", "line")) {
             command.awaitLogin(user, "right", true);
             command.awaitLogin(user, "wrong", false);
-            command.run(0, "new", "aaa users password " + user);
-            command.run("aaa users set " + user + " --vlan 8");
+            command.run(0, "new", "radius users password " + user);
+            command.run("radius users set " + user + " --vlan 8");
             command.awaitLogin(user, "new", true, "Tunnel-Private-Group-Id = 8");
             command.awaitLogin(user, "wrong", false);
         }
@@ -263,8 +263,9 @@ class RadiusCommandsTest {
         command.awaitLogin("Ann", "secret", true, "Filter-Id = staff-in");
         command.awaitLogin("o'brien", "密码", true);
         command.awaitLogin("gone", "secret", false, "daloRADIUS-Disabled-Users");
-        assertContains(command.run("aaa users show Ann"), "Note 安 Müller");
-        assertContains(command.run("aaa sessions list Ann"), "Ann 02-00-00-00-00-01 10.7.0.1 wlc");
+        assertContains(command.run("radius users show Ann"), "Note 安 Müller");
+        assertContains(
+                command.run("radius sessions list Ann"), "Ann 02-00-00-00-00-01 10.7.0.1 wlc");
         assertEquals(
                 "(02:00:00,slot=1,t) (01:59:00,,f)",
                 values(

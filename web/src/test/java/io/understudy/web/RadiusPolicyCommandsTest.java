@@ -55,7 +55,7 @@ class RadiusPolicyCommandsTest {
         Path token = Files.writeString(data.resolve("token"), RestServer.TOKEN);
         server = new RestServer(token);
         command = new CommandRunner(server.page(), token);
-        command.run(0, SECRET, "aaa clients add 127.0.0.1 --name switch");
+        command.run(0, SECRET, "radius clients add 127.0.0.1 --name switch");
     }
 
     @AfterAll
@@ -98,30 +98,32 @@ class RadiusPolicyCommandsTest {
 
     @Test
     void anyAttributeCanBeSetAndReachesTheDevice() throws Exception {
-        command.run(0, "first", "aaa users add ann --groups plan");
+        command.run(0, "first", "radius users add ann --groups plan");
         assertContains(
-                command.run("aaa attributes search --reply example-t"), "Example-Tier", "Gold");
-        command.run("aaa attributes add --user ann --reply Example-Tier:=Gold");
-        command.run("aaa attributes add --group plan --reply Mikrotik-Rate-Limit=1M/1M");
-        command.run("aaa attributes set --group plan --reply Mikrotik-Rate-Limit=5M/5M");
+                command.run("radius attributes search --reply example-t"), "Example-Tier", "Gold");
+        command.run("radius attributes add --user ann --reply Example-Tier:=Gold");
+        command.run("radius attributes add --group plan --reply Mikrotik-Rate-Limit=1M/1M");
+        command.run("radius attributes set --group plan --reply Mikrotik-Rate-Limit=5M/5M");
         awaitAnswer("ann", "first", "sw", "Mikrotik-Rate-Limit = \"5M/5M\"");
         command.awaitLogin("ann", "first", true, "Example-Tier = Gold");
 
         String changed =
                 command.run(
-                        0, "second", "aaa attributes set --user ann --check Cleartext-Password:=");
+                        0,
+                        "second",
+                        "radius attributes set --user ann --check Cleartext-Password:=");
         assertFalse(changed.contains("second"), changed);
         assertTrue(
                 SealedSecrets.isSealed(
                         radius.query("SELECT value FROM radcheck WHERE username = 'ann'")));
-        command.run("aaa attributes remove --user ann --reply example-tier");
-        command.run("aaa users set ann --vlan 7");
+        command.run("radius attributes remove --user ann --reply example-tier");
+        command.run("radius users set ann --vlan 7");
         awaitAnswer("ann", "second", "sw", "Tunnel-Private-Group-Id:0 = \"7\"");
     }
 
     @Test
     void anInvalidAttributeIsRefusedWithItsCause() throws Exception {
-        String add = "aaa attributes add --group wrong ";
+        String add = "radius attributes add --group wrong ";
         assertContains(command.run(1, "", add + "--reply No-Such=1"), "No dictionary has");
         assertContains(
                 command.run(1, "", add + "--reply Idle-Timeout=soon"), "Idle-Timeout", "number");
@@ -138,16 +140,16 @@ class RadiusPolicyCommandsTest {
 
     @Test
     void aRejectionByADeviceGroupIsExplainedAsItWasAndAsItIsNow() throws Exception {
-        command.run(0, "bobs-password", "aaa users add bob --groups staff");
+        command.run(0, "bobs-password", "radius users add bob --groups staff");
         command.run(
-                "aaa device-groups add core --device NAS-Identifier==core1 --allow-group admins");
+                "radius device-groups add core --device NAS-Identifier==core1 --allow-group admins");
         awaitAnswer("bob", "bobs-password", "sw", "Received Access-Accept");
         awaitAnswer("bob", "bobs-password", "core1", "Received Access-Reject");
-        String explain = "aaa logins explain " + awaitEntry("rule = 'device group core'");
+        String explain = "radius logins explain " + awaitEntry("rule = 'device group core'");
 
-        command.run("aaa device-groups set core --allow-user bob");
-        command.run("aaa attributes add --group staff --check Huntgroup-Name==core");
-        command.run("aaa attributes add --group staff --reply Filter-Id=on-core");
+        command.run("radius device-groups set core --allow-user bob");
+        command.run("radius attributes add --group staff --check Huntgroup-Name==core");
+        command.run("radius attributes add --group staff --reply Filter-Id=on-core");
         awaitAnswer("bob", "bobs-password", "core1", "on-core");
         assertContains(
                 command.run(explain),
@@ -162,7 +164,7 @@ class RadiusPolicyCommandsTest {
                 "No rule rejects it today");
         assertContains(
                 command.run(
-                        "aaa logins explain "
+                        "radius logins explain "
                                 + awaitEntry("username = 'bob' AND reply = 'Access-Accept'")),
                 "today's rules",
                 "The log has only");
@@ -170,34 +172,33 @@ class RadiusPolicyCommandsTest {
         radclient("bob", "mistyped-password", "sw");
         String wrong = awaitEntry("username = 'bob' AND reason = 'the password is wrong'");
         assertContains(
-                command.run("aaa logins explain " + wrong),
+                command.run("radius logins explain " + wrong),
                 "Cleartext-Password := \u2026 <- decided",
                 "Group staff: did not match");
-        assertContains(command.run("aaa logins list bob --rejected"), wrong);
+        assertContains(command.run("radius logins list bob --rejected"), wrong);
         assertNull(
                 radius.query(
                         "SELECT id FROM radpostauth p WHERE p::text ~ '(bobs|mistyped)-password'"));
-        assertContains(command.run(1, "", "aaa device-groups remove core"), "'staff'");
+        assertContains(command.run(1, "", "radius device-groups remove core"), "'staff'");
     }
 
     @Test
     void aHuntgroupsFileIsImportedAndReplaced() throws Exception {
-        command.run(0, "one", "aaa users add cy");
+        command.run(0, "one", "radius users add cy");
         Path file = data.resolve("huntgroups");
         Files.writeString(
                 file,
                 "\ufefffw NAS-Identifier == fw1\r\n\tUser-Name == root\r\nold NAS-Identifier == a\r\nold NAS-Identifier == b\r\n");
-        assertContains(command.run("import freeradius --huntgroups " + file), "Device groups: 2");
-        assertContains(command.run("aaa device-groups show old"), "== a", "== b");
+        assertContains(command.run("radius import --huntgroups " + file), "Device groups: 2");
+        assertContains(command.run("radius device-groups show old"), "== a", "== b");
         awaitAnswer("cy", "one", "sw", "Received Access-Accept");
         awaitAnswer("cy", "one", "fw1", "Received Access-Reject");
 
         Files.writeString(file, "fw NAS-Identifier == fw1\n\tUser-Name == cy\n");
-        command.run(1, "", "import freeradius --huntgroups " + file);
+        command.run(1, "", "radius import --huntgroups " + file);
         assertContains(
-                command.run("import freeradius --replace --huntgroups " + file),
-                "device_group old");
+                command.run("radius import --replace --huntgroups " + file), "device_group old");
         awaitAnswer("cy", "one", "fw1", "Received Access-Accept");
-        command.run(1, "", "aaa device-groups show old");
+        command.run(1, "", "radius device-groups show old");
     }
 }

@@ -454,15 +454,6 @@ class RestTest {
     }
 
     @Test
-    void aResetOfTheStoreSaysThatNothingIsToBeDone() throws Exception {
-        HttpResponse<String> reset = server.post("/store/reset", "{}");
-        assertEquals(200, reset.statusCode(), reset.body());
-        JsonNode answer = JSON.readTree(reset.body());
-        assertEquals("false", answer.get("reset").asText());
-        assertTrue(answer.get("note").asText().startsWith("Nothing needs to be"), reset.body());
-    }
-
-    @Test
     void readmitsAVoter() throws Exception {
         assertEquals(200, server.post("/instances/nms/readmit", "{}").statusCode());
         assertTrue(server.node.emergencies.get(0).startsWith("readmit nms operator from 127."));

@@ -57,7 +57,7 @@ class SelfServiceTest {
     }
 
     private static void add(String name) {
-        command.run(0, PASSWORD, "aaa users add " + name + " --groups staff");
+        command.run(0, PASSWORD, "radius users add " + name + " --groups staff");
     }
 
     private static HttpResponse<String> send(
@@ -173,27 +173,29 @@ class SelfServiceTest {
     void aTokenSurvivesEditsAndImportsUntilItIsReset() throws Exception {
         add("eve");
         Totp totp =
-                Totp.parse(command.run("aaa totp enrol eve").lines().toList().get(1)).orElseThrow();
-        CommandRunner.assertContains(command.run(1, "", "aaa totp enrol eve"), "already has");
+                Totp.parse(command.run("radius totp enrol eve").lines().toList().get(1))
+                        .orElseThrow();
+        CommandRunner.assertContains(command.run(1, "", "radius totp enrol eve"), "already has");
         assertEquals(
                 "t",
                 radius.query(
                         "SELECT secret LIKE 'sealed:%' FROM understudy_totp WHERE username = 'eve'"));
-        command.run(0, FRESH, "aaa users password eve");
+        command.run(0, FRESH, "radius users password eve");
         command.awaitLogin("eve", FRESH, false, "code is missing");
         command.run(
-                "import freeradius --replace --users "
+                "radius import --replace --users "
                         + Files.writeString(
                                 data.resolve("users"), "eve Cleartext-Password := moved\n"));
         command.awaitLogin("eve", "moved", false, "code is missing");
         command.awaitLogin("eve", "moved" + totp.code(Instant.now()), true);
-        CommandRunner.assertContains(command.run("aaa totp show eve"), "Recovery codes left: 10");
+        CommandRunner.assertContains(
+                command.run("radius totp show eve"), "Recovery codes left: 10");
 
-        command.run("aaa totp reset eve");
+        command.run("radius totp reset eve");
         command.awaitLogin("eve", "moved", true);
         CommandRunner.assertContains(
-                command.run(0, totp.base32(), "aaa totp enrol eve --secret"), totp.base32());
-        command.run("aaa users remove eve");
+                command.run(0, totp.base32(), "radius totp enrol eve --secret"), totp.base32());
+        command.run("radius users remove eve");
         assertEquals(
                 "0", radius.query("SELECT count(*) FROM understudy_totp WHERE username = 'eve'"));
     }
@@ -201,8 +203,8 @@ class SelfServiceTest {
     @Test
     void everyRefusedSignInLooksTheSame() throws Exception {
         add("cat");
-        command.run(0, PASSWORD, "aaa users add outsider");
-        command.run(0, "001122334455", "aaa users add 001122334455 --groups staff");
+        command.run(0, PASSWORD, "radius users add outsider");
+        command.run(0, "001122334455", "radius users add 001122334455 --groups staff");
         String wrong = signIn("cat", "another password", "").body();
         assertTrue(wrong.contains("WRONG_PASSWORD"), wrong);
         assertEquals(wrong, signIn("unknown", PASSWORD, "").body());

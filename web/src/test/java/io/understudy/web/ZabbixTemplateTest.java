@@ -76,7 +76,7 @@ class ZabbixTemplateTest {
         server.node.faults = List.of(undelivered("duty", Severity.ALARM));
         awaitProblems(HIGH + duty);
 
-        command.run("people token remove zabbix");
+        command.run("access tokens remove zabbix");
         awaitProblems(HIGH + duty, HIGH + "Understudy: The alarm list cannot be read");
         server.node.faults = List.of();
         setMacrosWithNewToken(host);
@@ -116,7 +116,7 @@ class ZabbixTemplateTest {
     }
 
     private void setMacrosWithNewToken(String host) throws Exception {
-        String created = command.run("people token add zabbix viewer --days 366 --json");
+        String created = command.run("access tokens add zabbix viewer --days 366 --json");
         zabbix.call(
                 "host.update",
                 """

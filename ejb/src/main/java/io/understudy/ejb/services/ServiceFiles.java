@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 final class ServiceFiles {
 
     private static final String HEADER =
-            "# Generated; edits are overwritten. Use: understudy services settings %s\n";
+            "# Generated; edits are overwritten. Use: understudy service settings %s\n";
 
     private final ServiceType type;
     private final Map<String, String> properties = new TreeMap<>();

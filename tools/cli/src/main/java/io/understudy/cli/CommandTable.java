@@ -18,7 +18,6 @@ import io.understudy.cli.act.ServiceActCommand;
 import io.understudy.cli.act.ServicePullCommand;
 import io.understudy.cli.act.SetAsideDropCommand;
 import io.understudy.cli.act.SetAsideListCommand;
-import io.understudy.cli.act.StoreResetCommand;
 import io.understudy.cli.act.UnpairCommand;
 import io.understudy.cli.alarm.AlarmsCommand;
 import io.understudy.cli.alarm.CheckCommand;
@@ -60,11 +59,11 @@ import io.understudy.cli.licences.LicencesCommand;
 import io.understudy.cli.node.ClearCommand;
 import io.understudy.cli.node.NodeCommand;
 import io.understudy.cli.node.NodeStopCommand;
-import io.understudy.cli.node.StandInCommand;
 import io.understudy.cli.node.WitnessCommand;
 import io.understudy.cli.notice.NoticeCommands;
 import io.understudy.cli.people.PeopleCommands;
 import io.understudy.cli.presence.UserCommands;
+import io.understudy.cli.procedure.CheckConfigurationCommand;
 import io.understudy.cli.procedure.RehearseCommands;
 import io.understudy.cli.procedure.TasksCommand;
 import io.understudy.cli.procedure.UpgradeCommand;
@@ -96,10 +95,9 @@ import io.understudy.cli.split.SplitCommands;
 import io.understudy.cli.support.SupportCommand;
 import io.understudy.cli.witness.WitnessCommands;
 import io.understudy.core.view.SavedInfos;
-import java.util.List;
 import java.util.function.Function;
 
-/** Every command with its path and its released spellings, in the order of the help. */
+/** Every command with its path, in the order of the help. */
 final class CommandTable {
     private static final Function<Console, Object> GROUP = console -> new CommandGroup();
 
@@ -109,14 +107,14 @@ final class CommandTable {
         tree.section("monitoring");
         tree.add("status", StatusCommand::new);
         tree.add("alarms", AlarmsCommand::create);
-        tree.add("alarms check", CheckCommand::new, "check");
+        tree.add("alarms check", CheckCommand::new);
         if (tree.hasInvokedCommand()) {
             // Monitoring systems repeat these. Even linking the references below would delay them.
             return;
         }
         tree.add("explain", ExplainCommand::new);
         tree.add("events", EventsCommand::new);
-        tree.add("alerts", NoticeCommands::new, "notices");
+        tree.add("alerts", NoticeCommands::new);
         failover(tree);
         setup(tree);
         administration(tree);
@@ -129,19 +127,19 @@ final class CommandTable {
         tree.section("failover");
         tree.add("switchover", c -> new MoveCommand(c, "switchover"));
         tree.add("failover", FailoverCommand::new);
-        tree.add("failback", c -> new MoveCommand(c, "fallback"), "fallback");
-        tree.add("instance", GROUP, "files");
-        tree.add("instance recover", c -> new ActionCommand(c, "recover"), "recover");
+        tree.add("failback", c -> new MoveCommand(c, "fallback"));
+        tree.add("instance", GROUP);
+        tree.add("instance recover", c -> new ActionCommand(c, "recover"));
         tree.add("instance maintenance", GROUP);
-        tree.add("instance maintenance on", HoldCommand::new, "hold");
-        tree.add("instance maintenance off", ReleaseCommand::new, "release");
-        tree.add("instance history", MovesCommand::new, "moves");
-        tree.add("instance rehearse", RehearseCommands::create, "rehearse");
-        tree.add("instance publish", PublishCheckCommand::group, "publish");
-        tree.add("instance split", SplitCommands::new, "split");
-        tree.add("instance replay", ReplayCommand::new, "replay");
-        tree.add("instance sync-files", FileSyncCommand::new, "files sync");
-        tree.add("instance recover-files", RecoverFilesCommand::new, "files recover");
+        tree.add("instance maintenance on", HoldCommand::new);
+        tree.add("instance maintenance off", ReleaseCommand::new);
+        tree.add("instance history", MovesCommand::new);
+        tree.add("instance rehearse", RehearseCommands::create);
+        tree.add("instance publish", PublishCheckCommand::group);
+        tree.add("instance split", SplitCommands::new);
+        tree.add("instance replay", ReplayCommand::new);
+        tree.add("instance sync-files", FileSyncCommand::new);
+        tree.add("instance recover-files", RecoverFilesCommand::new);
         tree.add("instance unprotect", UnprotectCommand::new);
     }
 
@@ -152,26 +150,26 @@ final class CommandTable {
         tree.add("join", JoinCommand::new);
         tree.add("protect", ProtectCommand::new);
         tree.add("config", ConfigCommands::create);
-        tree.add("config apply", ApplyCommand::new, "apply");
+        tree.add("config apply", ApplyCommand::new);
         tree.add("config import", GROUP);
-        tree.add("config import dbman", ImportCommand::new, "import");
-        tree.add("config import keepalived", KeepalivedImportCommand::new, "import keepalived");
+        tree.add("config import dbman", ImportCommand::new);
+        tree.add("config import keepalived", KeepalivedImportCommand::new);
     }
 
     private static void administration(CommandTree tree) {
         tree.section("administration");
         tree.add("cluster", GROUP);
-        tree.add("cluster invite", InviteCommand::new, "invite");
-        tree.add("cluster pair", PairCommand::new, "pair");
-        tree.add("cluster unpair", UnpairCommand::new, "unpair");
+        tree.add("cluster invite", InviteCommand::new);
+        tree.add("cluster pair", PairCommand::new);
+        tree.add("cluster unpair", UnpairCommand::new);
         tree.add("cluster witness", GROUP);
-        tree.add("cluster witness add", WitnessCommands.Add::new, "witness add");
-        tree.add("cluster witness remove", WitnessCommands.Remove::new, "witness remove");
-        tree.add("cluster witness status", WitnessCommands.Show::new, "witness status");
-        tree.add("cluster arbiter", ArbiterCommands::create, "arbiter");
-        tree.add("cluster upgrade", UpgradeCommand::create, "upgrade");
-        tree.add("cluster support", SupportCommand::new, "support");
-        tree.add("cluster info", c -> new InfoCommand(c, "ha-info", SavedInfos::ha), "ha-info");
+        tree.add("cluster witness add", WitnessCommands.Add::new);
+        tree.add("cluster witness remove", WitnessCommands.Remove::new);
+        tree.add("cluster witness status", WitnessCommands.Show::new);
+        tree.add("cluster arbiter", ArbiterCommands::create);
+        tree.add("cluster upgrade", UpgradeCommand::create);
+        tree.add("cluster support", SupportCommand::new);
+        tree.add("cluster info", c -> new InfoCommand(c, "ha-info", SavedInfos::ha));
         tree.add("cluster tasks", TasksCommand::new);
         tree.add("node", NodeCommand::group);
         tree.add("node list", NodeListCommand::new);
@@ -179,22 +177,19 @@ final class CommandTable {
         tree.add("node remove", RemoveCommand::new);
         tree.add("node admit", AdmitCommand::new);
         tree.add("node clear", ClearCommand::new);
-        tree.add(
-                "node info",
-                c -> new InfoCommand(c, "server-info", SavedInfos::server),
-                "server-info");
-        tree.add("node repair-vote", ReadmitCommand::new, "readmit");
+        tree.add("node info", c -> new InfoCommand(c, "server-info", SavedInfos::server));
+        tree.add("node repair-vote", ReadmitCommand::new);
         tree.add("node run", NodeCommand::new);
-        tree.add("node run-witness", WitnessCommand::new, "witness");
+        tree.add("node run-witness", WitnessCommand::new);
         tree.add("access", GROUP);
-        tree.add("access users", PeopleCommands::users, "people");
-        tree.add("access tokens", PeopleCommands::tokens, "people token");
-        tree.add("access ldap", PeopleCommands::ldap, "people directory");
-        tree.add("access oidc", PeopleCommands::oidc, "people provider");
-        tree.add("access certificates", CertificateCommands::new, "certificates");
-        tree.add("access ca", AuthorityCommand::new, "authority");
-        tree.add("access trust", LoginCommand::new, "login");
-        tree.add("access audit", AuditCommand::new, "audit");
+        tree.add("access users", PeopleCommands::users);
+        tree.add("access tokens", PeopleCommands::tokens);
+        tree.add("access ldap", PeopleCommands::ldap);
+        tree.add("access oidc", PeopleCommands::oidc);
+        tree.add("access certificates", CertificateCommands::new);
+        tree.add("access ca", AuthorityCommand::new);
+        tree.add("access trust", LoginCommand::new);
+        tree.add("access audit", AuditCommand::new);
     }
 
     private static void data(CommandTree tree) {
@@ -209,49 +204,49 @@ final class CommandTable {
         tree.add("db drop-set-aside", SetAsideDropCommand::new);
         tree.add("db compare", CompareCommand::new);
         tree.add("db release", DatabaseReleaseCommand::new);
-        tree.add("backup", GROUP, "cluster-backup");
+        tree.add("backup", GROUP);
         tree.add("backup status", CopiesCommand::new);
-        tree.add("backup coverage", CoverageCommand::new, "cluster-backup coverage");
-        tree.add("backup schedule", ScheduleBackupCommand::new, "cluster-backup schedule");
-        tree.add("backup run", BackupRunCommand::new, "cluster-backup run");
-        tree.add("backup list", SetsCommand::new, "cluster-backup list");
-        tree.add("backup drill", DrillCommand::new, "cluster-backup drill");
-        tree.add("backup restore", RecoverCommand::new, "cluster-backup recover");
-        tree.add("backup replace-live", ReplaceLiveCommand::new, "cluster-backup replace-live");
-        tree.add("backup discard", DiscardCommand::new, "cluster-backup discard");
-        tree.add("backup create", CreateBackupCommand::new, "cluster-backup create");
-        tree.add("backup verify", VerifyBackupCommand::new, "cluster-backup verify");
-        tree.add("backup export", ExportDatabaseCommand::new, "cluster-backup export");
-        tree.add("backup open", RestoreDatabaseCommand::new, "cluster-backup restore-database");
-        tree.add("backup restore-cluster", RestoreClusterCommand::new, "cluster-backup restore");
-        tree.add("backup standby", GROUP, "restore");
-        tree.add("backup standby restore", RestoreRunCommand::new, "restore run");
-        tree.add("backup standby undo", RestoreBackCommand::new, "restore back");
-        tree.add("backup standby check", PreflightCommand::new, "preflight");
+        tree.add("backup coverage", CoverageCommand::new);
+        tree.add("backup schedule", ScheduleBackupCommand::new);
+        tree.add("backup run", BackupRunCommand::new);
+        tree.add("backup list", SetsCommand::new);
+        tree.add("backup drill", DrillCommand::new);
+        tree.add("backup restore", RecoverCommand::new);
+        tree.add("backup replace-live", ReplaceLiveCommand::new);
+        tree.add("backup discard", DiscardCommand::new);
+        tree.add("backup create", CreateBackupCommand::new);
+        tree.add("backup verify", VerifyBackupCommand::new);
+        tree.add("backup export", ExportDatabaseCommand::new);
+        tree.add("backup open", RestoreDatabaseCommand::new);
+        tree.add("backup restore-cluster", RestoreClusterCommand::new);
+        tree.add("backup standby", GROUP);
+        tree.add("backup standby restore", RestoreRunCommand::new);
+        tree.add("backup standby undo", RestoreBackCommand::new);
+        tree.add("backup standby check", PreflightCommand::new);
         tree.add("backup stop", StopCommand::new);
     }
 
     private static void services(CommandTree tree) {
         tree.section("services");
         tree.add("service", GROUP);
-        tree.add("service list", ListCommand::new, "services");
-        tree.add("service enable", EnableCommand::new, "enable");
-        tree.add("service disable", DisableCommand::new, "disable");
-        tree.add("service settings", SettingsCommand::new, "services settings");
-        tree.add("service test", TestCommand::new, "services test");
-        tree.add("service ca", ServiceCaCommand::new, "services authority");
+        tree.add("service list", ListCommand::new);
+        tree.add("service enable", EnableCommand::new);
+        tree.add("service disable", DisableCommand::new);
+        tree.add("service settings", SettingsCommand::new);
+        tree.add("service test", TestCommand::new);
+        tree.add("service ca", ServiceCaCommand::new);
         tree.add("service start", c -> new ServiceActCommand(c, "start", "RUNNING"));
         tree.add("service stop", c -> new ServiceActCommand(c, "stop", "STOPPED"));
         tree.add("service restart", c -> new ServiceActCommand(c, "restart", "RUNNING"));
         tree.add("service pull", ServicePullCommand::new);
-        tree.add("service log", LogCommand::new, "log");
+        tree.add("service log", LogCommand::new);
         tree.add("service run", GROUP);
         tree.add("service run radius", c -> new DaemonCommand(c, Daemon.RADIUS));
         tree.add("service run devices", c -> new DaemonCommand(c, Daemon.DEVICES));
         tree.add("service run licences", c -> new DaemonCommand(c, Daemon.LICENCES));
-        tree.add("service run presence", c -> new DaemonCommand(c, Daemon.PRESENCE), "presence");
-        tree.add("radius", AaaCommands::create, "aaa");
-        tree.add("radius import", FreeRadiusImportCommand::new, "import freeradius");
+        tree.add("service run presence", c -> new DaemonCommand(c, Daemon.PRESENCE));
+        tree.add("radius", AaaCommands::create);
+        tree.add("radius import", FreeRadiusImportCommand::new);
         tree.add("devices", DevicesCommand::new);
         tree.add("licences", LicencesCommand::create);
         tree.add("chat", UserCommands::servers);
@@ -259,16 +254,16 @@ final class CommandTable {
     }
 
     private static void hidden(CommandTree tree) {
-        tree.addHidden("demo-writer", DemoWriterCommand::new);
-        tree.addHidden("stand-in", StandInCommand::new);
-        tree.addHidden("store", GROUP);
-        tree.addHidden("store reset", StoreResetCommand::new);
-        // Its verbs are methods, which picocli cannot move to another parent.
-        tree.addHidden("users", UserCommands::released);
-        tree.renamed("users", "chat");
-        tree.renamed("users send-home", "chat failback");
-        for (String verb : List.of("list", "add", "password", "home", "remove")) {
-            tree.renamed("users " + verb, "chat users " + verb);
-        }
+        tree.addHidden("demo-writer", "demo-writer", DemoWriterCommand::new);
+        // Units and group files start daemons as NAME --config FILE. The other daemons share their
+        // name with a listed command; see NodeCommand.group and DaemonGroup.
+        tree.addHidden("witness", "--config", WitnessCommand::new);
+        tree.addHidden("presence", "--config", c -> new DaemonCommand(c, Daemon.PRESENCE));
+        // A node of 1.1 runs this on the build that it upgrades to. Remove it in 1.3.
+        tree.addHidden("upgrade", "check-configuration", GROUP);
+        tree.addHidden(
+                "upgrade check-configuration",
+                "check-configuration",
+                c -> new CheckConfigurationCommand(c, System.in));
     }
 }

@@ -6,7 +6,6 @@ import io.understudy.cli.help.HelpCommand;
 import io.understudy.cli.help.ManualCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +20,11 @@ import picocli.CommandLine.Model.Messages;
  */
 final class CommandTree {
     private final List<String> arguments;
-    private final List<Spelling> spellings = new ArrayList<>();
-    private final Map<String, String> currentPaths = new HashMap<>();
+    private final List<Entry> entries = new ArrayList<>();
     private final Map<String, List<String>> sections = new LinkedHashMap<>();
     private List<String> section;
 
-    private record Spelling(
-            List<String> words, Function<Console, Object> factory, boolean hidden) {}
+    private record Entry(List<String> words, Function<Console, Object> factory, boolean hidden) {}
 
     private CommandTree(List<String> arguments) {
         this.arguments = arguments;
@@ -47,49 +44,36 @@ final class CommandTree {
     }
 
     /** Declares a command. The factory may return a {@link CommandLine} with subcommands. */
-    void add(String path, Function<Console, Object> factory, String... released) {
-        spellings.add(new Spelling(List.of(path.split(" ", -1)), factory, false));
+    void add(String path, Function<Console, Object> factory) {
+        entries.add(new Entry(List.of(path.split(" ", -1)), factory, false));
         if (!path.contains(" ")) {
             section.add(path);
         }
-        for (String alias : released) {
-            addHidden(alias, factory);
-            renamed(alias, path);
+    }
+
+    /**
+     * Declares an unlisted command that only programs run. It exists only if an argument begins
+     * with {@code marker}, so any other use of its name is reported as an unknown command.
+     */
+    void addHidden(String path, String marker, Function<Console, Object> factory) {
+        if (arguments.stream().anyMatch(word -> word.startsWith(marker))) {
+            entries.add(new Entry(List.of(path.split(" ", -1)), factory, true));
         }
     }
 
-    void addHidden(String path, Function<Console, Object> factory) {
-        spellings.add(new Spelling(List.of(path.split(" ", -1)), factory, true));
-    }
-
-    /** Gives a released spelling and its subcommands the help texts of the current one. */
-    void renamed(String released, String path) {
-        currentPaths.put("understudy " + released, "understudy " + path);
-    }
-
     boolean hasInvokedCommand() {
-        return spellings.stream().anyMatch(this::isInvoked);
+        return entries.stream().anyMatch(this::isInvoked);
     }
 
-    private boolean isInvoked(Spelling spelling) {
-        return arguments.indexOf(spelling.words().get(0)) == 0;
-    }
-
-    /** The command may follow an option or "help", or stand in an argument file. */
-    private boolean mayBeNeeded(Spelling spelling) {
-        return !spelling.hidden()
-                || arguments.stream()
-                        .anyMatch(
-                                word ->
-                                        word.startsWith("@")
-                                                || word.equals(spelling.words().get(0)));
+    private boolean isInvoked(Entry entry) {
+        return arguments.indexOf(entry.words().get(0)) == 0;
     }
 
     private CommandLine root(Console console) {
         CommandLine root = new CommandLine(new Understudy());
         boolean invoked = hasInvokedCommand();
-        spellings.stream()
-                .filter(one -> invoked ? isInvoked(one) : mayBeNeeded(one))
+        entries.stream()
+                .filter(one -> !invoked || isInvoked(one))
                 .sorted(Comparator.comparingInt(one -> one.words().size()))
                 .forEachOrdered(one -> attach(root, one, console));
         if (!invoked) {
@@ -100,35 +84,28 @@ final class CommandTree {
         }
         describe(
                 root.getCommandSpec(),
-                root.getCommandName(),
                 new Messages(CommandSpec.create(), console.messages().bundle()));
         return root;
     }
 
-    private static void attach(CommandLine root, Spelling spelling, Console console) {
-        int last = spelling.words().size() - 1;
+    private static void attach(CommandLine root, Entry entry, Console console) {
+        int last = entry.words().size() - 1;
         CommandLine parent = root;
-        for (String word : spelling.words().subList(0, last)) {
+        for (String word : entry.words().subList(0, last)) {
             parent = parent.getSubcommands().get(word);
         }
-        Object made = spelling.factory().apply(console);
+        Object made = entry.factory().apply(console);
         CommandLine command = made instanceof CommandLine line ? line : new CommandLine(made);
-        command.getCommandSpec().usageMessage().hidden(spelling.hidden() && last == 0);
-        parent.addSubcommand(command.setCommandName(spelling.words().get(last)));
+        command.getCommandSpec().usageMessage().hidden(entry.hidden() && last == 0);
+        parent.addSubcommand(command.setCommandName(entry.words().get(last)));
     }
 
-    /** Sets the help texts, whose keys begin with the command's current path. */
-    private void describe(CommandSpec command, String path, Messages shared) {
-        Messages texts = new HelpTexts(shared, path);
+    /** Sets the help texts, whose keys begin with the command's path. */
+    private void describe(CommandSpec command, Messages shared) {
+        Messages texts = new HelpTexts(shared, command.qualifiedName());
         command.usageMessage().messages(texts);
         command.argGroups().forEach(group -> group.messages(texts));
         command.args().forEach(argument -> argument.messages(texts));
-        for (CommandLine line : command.subcommands().values()) {
-            CommandSpec child = line.getCommandSpec();
-            describe(
-                    child,
-                    currentPaths.getOrDefault(child.qualifiedName(), path + " " + child.name()),
-                    shared);
-        }
+        command.subcommands().values().forEach(line -> describe(line.getCommandSpec(), shared));
     }
 }

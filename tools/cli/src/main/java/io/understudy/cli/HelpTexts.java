@@ -12,7 +12,7 @@ final class HelpTexts extends Messages {
     private final String prefix;
 
     /**
-     * @param path the current path of the command, with which its own keys begin
+     * @param path the path of the command, with which its own keys begin
      */
     HelpTexts(Messages shared, String path) {
         super(shared.commandSpec(), (ResourceBundle) null);

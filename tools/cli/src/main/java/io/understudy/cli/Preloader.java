@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class Preloader {
 
-    private static final Set<String> COMMANDS = Set.of("status", "alarms", "check");
+    private static final Set<String> COMMANDS = Set.of("status", "alarms");
 
     private Preloader() {}
 

@@ -48,7 +48,7 @@ class CertificateCommandsTest {
                 "[{\"node\":\"alpha\",\"names\":[\"alpha\",\"10.77.0.1\"],\"issuer\":\"CN=Site\","
                         + "\"sha256\":\"AB:CD\",\"from\":\"x\",\"until\":\"y\",\"daysLeft\":12,"
                         + "\"own\":true},{\"node\":\"beta\",\"problem\":\"no answer\"}]");
-        assertEquals(0, terminal.run("certificates", "show"), terminal.err());
+        assertEquals(0, terminal.run("access", "certificates", "show"), terminal.err());
         String shown = terminal.out().replaceAll(" +", " ");
         assertTrue(shown.startsWith("alpha 12 days left. Installed by an operator.\n"), shown);
         assertTrue(shown.contains("\n Names alpha, 10.77.0.1\n"), shown);
@@ -64,14 +64,14 @@ class CertificateCommandsTest {
                 200,
                 "{\"nodes\":[\"alpha\"],\"failed\":{\"beta\":\"no answer\"},"
                         + "\"notices\":[\"lacks:10.77.0.100, fd00::1\"]}");
-        String[] install = {"certificates", "install", "" + certificate, "" + key};
+        String[] install = {"access", "certificates", "install", "" + certificate, "" + key};
         assertEquals(ExitCode.FAILED, terminal.run(install));
         assertTrue(node.calls().get(0).contains("CERTIFICATE\\nKEY\\n"), node.calls().get(0));
         assertTrue(terminal.out().contains("Done on alpha."), terminal.out());
         assertTrue(terminal.out().contains("Not installed on beta: no answer."), terminal.out());
         assertTrue(terminal.out().contains("not valid for: 10.77.0.100, fd00::1."), terminal.out());
         String missing = directory.resolve("none").toString();
-        assertEquals(ExitCode.USAGE, terminal.run("certificates", "install", missing));
+        assertEquals(ExitCode.USAGE, terminal.run("access", "certificates", "install", missing));
         assertEquals(1, node.calls().size());
     }
 
@@ -87,7 +87,12 @@ class CertificateCommandsTest {
         assertEquals(
                 0,
                 terminal.run(
-                        "certificates", "install", "" + archive, "--password-file", "" + password),
+                        "access",
+                        "certificates",
+                        "install",
+                        "" + archive,
+                        "--password-file",
+                        "" + password),
                 terminal.err());
         String sent = node.calls().get(0).replace(" : ", ":");
         assertTrue(sent.contains("\"pkcs12\":\"MIIB\""), sent);
@@ -96,7 +101,12 @@ class CertificateCommandsTest {
         assertEquals(
                 ExitCode.USAGE,
                 terminal.run(
-                        "certificates", "install", "" + archive, "--password-file", "open sesame"));
+                        "access",
+                        "certificates",
+                        "install",
+                        "" + archive,
+                        "--password-file",
+                        "open sesame"));
         assertFalse(terminal.err().contains("sesame"), terminal.err());
         assertEquals(1, node.calls().size());
     }
@@ -107,7 +117,7 @@ class CertificateCommandsTest {
         node.answers("DELETE /api/v1/certificates/own", 200, done);
         node.answers("POST /api/v1/certificates/renew", 200, done);
         for (String command : new String[] {"back", "renew"}) {
-            assertEquals(0, terminal.run("certificates", command), terminal.err());
+            assertEquals(0, terminal.run("access", "certificates", command), terminal.err());
             assertEquals("Done on alpha, beta.", terminal.out().strip());
         }
     }

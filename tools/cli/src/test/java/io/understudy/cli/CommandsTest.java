@@ -160,7 +160,10 @@ class CommandsTest {
         node.answers(APPLY + "true", 200, "{\"version\":\"2.1\",\"changes\":[]}");
         Path file = directory.resolve("group.yaml");
         Files.write(file, "description: 校园网管\n".getBytes(Charset.forName(encoding)));
-        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file.toString()), terminal.err());
+        assertEquals(
+                ExitCode.DONE,
+                terminal.run("config", "apply", "-f", file.toString()),
+                terminal.err());
         assertEquals(List.of(APPLY + "true description: 校园网管"), node.calls());
     }
 
@@ -170,7 +173,7 @@ class CommandsTest {
         InputStream before = System.in;
         System.setIn(new ByteArrayInputStream("group: campus\n".getBytes(StandardCharsets.UTF_8)));
         try {
-            assertEquals(ExitCode.DONE, terminal.run("apply", "-f", "-"), terminal.err());
+            assertEquals(ExitCode.DONE, terminal.run("config", "apply", "-f", "-"), terminal.err());
         } finally {
             System.setIn(before);
         }
@@ -181,7 +184,7 @@ class CommandsTest {
     void applyRefusesALegacyEncodingAndAsksNoNode() throws IOException {
         Path file = directory.resolve("group.yaml");
         Files.write(file, "description: 校园网管\n".getBytes(Charset.forName("GB18030")));
-        assertEquals(ExitCode.FAILED, terminal.run("apply", "-f", file.toString()));
+        assertEquals(ExitCode.FAILED, terminal.run("config", "apply", "-f", file.toString()));
         assertTrue(terminal.err().contains("iconv -f ENCODING -t UTF-8"), terminal.err());
         assertEquals(List.of(), node.calls());
     }
@@ -202,12 +205,12 @@ class CommandsTest {
                 node.calls().get(0));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"failback", "fallback"})
-    void failbackAndItsFormerNameUseTheSameRoute(String command) {
+    @Test
+    void failbackUsesTheRouteFallback() {
         String route = "POST /api/v1/instances/nms/fallback";
         node.answers(route, 202, RUNNING.replace("RUNNING", "DONE"));
-        assertEquals(ExitCode.DONE, terminal.run(command, "nms", "--accept-loss"), terminal.err());
+        assertEquals(
+                ExitCode.DONE, terminal.run("failback", "nms", "--accept-loss"), terminal.err());
         assertEquals(
                 List.of(route + " {\n  \"acceptLoss\" : true,\n  \"comment\" : \"\"\n}"),
                 node.calls());
@@ -274,23 +277,6 @@ class CommandsTest {
     }
 
     @Test
-    void storeResetAsksNobodyAndSaysThatNothingIsToBeDone() {
-        assertEquals(ExitCode.DONE, terminal.run("store", "reset"), terminal.err());
-        assertTrue(terminal.out().startsWith("No reset is needed"), terminal.out());
-        assertEquals(ExitCode.DONE, terminal.run("store", "reset", "--yes", "--json"));
-        assertTrue(terminal.out().contains("\"reset\" : false"), terminal.out());
-        assertEquals(List.of(), node.calls());
-    }
-
-    @Test
-    void standInSaysThatTwoVotersAreEnough() {
-        assertEquals(ExitCode.DONE, terminal.run("stand-in", "--config", "node.yaml"));
-        assertTrue(terminal.out().contains("any two of the three voting members"), terminal.out());
-        assertEquals(ExitCode.DONE, terminal.run("stand-in", "--config", "node.yaml", "--json"));
-        assertTrue(terminal.out().contains("\"started\" : false"), terminal.out());
-    }
-
-    @Test
     void explainNamesTheDecisionsOfTheFirstVersion() throws IOException {
         String lines;
         try (InputStream in = getClass().getResourceAsStream("explain/recorded-by-0.1.jsonl")) {
@@ -314,7 +300,7 @@ class CommandsTest {
     @Test
     void aVoterIsReadmitted() {
         node.answers("POST /api/v1/instances/nms/readmit", 200, "{\"instance\":\"nms\"}");
-        assertEquals(ExitCode.DONE, terminal.run("readmit", "nms"), terminal.err());
+        assertEquals(ExitCode.DONE, terminal.run("node", "repair-vote", "nms"), terminal.err());
         assertTrue(terminal.out().contains("votes on nms again"), terminal.out());
     }
 
@@ -349,9 +335,10 @@ class CommandsTest {
                         "PUT /api/v1/configuration?dryRun=false",
                         200,
                         "{\"version\":\"2.5\",\"applied\":true,\"differences\":[\"+ campus\"]}");
-        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file.toString(), "--dry-run"));
+        assertEquals(
+                ExitCode.DONE, terminal.run("config", "apply", "-f", file.toString(), "--dry-run"));
         assertEquals(1, node.calls().size());
-        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file.toString()));
+        assertEquals(ExitCode.DONE, terminal.run("config", "apply", "-f", file.toString()));
         assertTrue(terminal.out().contains("+ campus"), terminal.out());
         assertTrue(terminal.out().contains("2.5"), terminal.out());
         assertEquals("PUT /api/v1/configuration?dryRun=false group: campus", node.calls().get(2));
@@ -369,11 +356,12 @@ class CommandsTest {
                         "{\"version\":\"2.4\",\"differences\":[\"" + change + "\"]}")
                 .answers(APPLY + false, 200, "{\"version\":\"2.5\"}");
         String block = "  + campus:\n  +   nodes: [alpha, beta]\n  +   failover: automatic\n";
-        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file, "--dry-run"));
+        assertEquals(ExitCode.DONE, terminal.run("config", "apply", "-f", file, "--dry-run"));
         assertTrue(terminal.out().startsWith(block), terminal.out());
-        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file));
+        assertEquals(ExitCode.DONE, terminal.run("config", "apply", "-f", file));
         assertTrue(terminal.out().startsWith(block), terminal.out());
-        assertEquals(ExitCode.DONE, terminal.run("apply", "-f", file, "--dry-run", "--json"));
+        assertEquals(
+                ExitCode.DONE, terminal.run("config", "apply", "-f", file, "--dry-run", "--json"));
         assertTrue(terminal.out().startsWith("{"), terminal.out());
         assertTrue(terminal.out().contains('"' + change + '"'), terminal.out());
     }
@@ -387,7 +375,7 @@ class CommandsTest {
                                 + " old\"},{\"version\":\"2.2\",\"document\":\"group: older\"}]")
                 .answers(APPLY + true, 200, "{\"version\":\"2.4\",\"differences\":[\"~ x\"]}")
                 .answers(APPLY + false, 200, "{\"version\":\"2.5\",\"differences\":[\"~ x\"]}");
-        assertEquals(ExitCode.DONE, terminal.run("apply", "--previous"), terminal.err());
+        assertEquals(ExitCode.DONE, terminal.run("config", "apply", "--previous"), terminal.err());
         assertTrue(terminal.out().contains("to version 2.3, applied by Li"), terminal.out());
         assertEquals(APPLY + false + " group: old", node.calls().get(2));
     }
@@ -401,7 +389,7 @@ class CommandsTest {
                 "{\"code\":\"INVALID_CONFIGURATION\",\"detail\":\"It breaks"
                         + " rules.\",\"next\":\"Mend.\",\"problems\":[{\"field\":\"group\",\"problem\":\"is"
                         + " a number\",\"mend\":\"write a name\"}]}");
-        assertEquals(ExitCode.FAILED, terminal.run("apply", "-f", file.toString()));
+        assertEquals(ExitCode.FAILED, terminal.run("config", "apply", "-f", file.toString()));
         assertEquals("  group is a number: write a name", terminal.errors().get(1));
         assertTrue(terminal.errors().get(2).contains("the errors listed above"), terminal.err());
     }
@@ -416,7 +404,7 @@ class CommandsTest {
                 "{\"code\":\"INVALID_CONFIGURATION\",\"detail\":\"It breaks rules.\",%s,\"translated\":{\"detail\":\"規則に反しています。\",%s}}"
                         .formatted(problems.formatted("is '7'"), problems.formatted("値が '7' です")));
         Terminal user = user(Locale.JAPAN);
-        assertEquals(ExitCode.FAILED, user.run("apply", "-f", file.toString()));
+        assertEquals(ExitCode.FAILED, user.run("config", "apply", "-f", file.toString()));
         assertTrue(user.errors().get(0).contains("規則に反しています。"), user.err());
         assertTrue(user.errors().get(1).startsWith("  group (1 行目) 値が '7' です"), user.err());
         assertFalse(user.err().contains("line 1"), user.err());
@@ -484,22 +472,57 @@ class CommandsTest {
         node.answers("DELETE /api/v1/instances/nms/hold", 200, view);
         assertEquals(
                 ExitCode.DONE,
-                terminal.run("hold", "nms", "--for", "2h", "--reason", "disk"),
+                terminal.run(
+                        "instance", "maintenance", "on", "nms", "--for", "2h", "--reason", "disk"),
                 terminal.err());
         assertTrue(terminal.out().contains("nms is in maintenance mode until"), terminal.out());
-        assertEquals(ExitCode.DONE, terminal.run("release", "nms"), terminal.err());
+        assertEquals(
+                ExitCode.DONE,
+                terminal.run("instance", "maintenance", "off", "nms"),
+                terminal.err());
         int calls = node.calls().size();
-        assertEquals(ExitCode.USAGE, terminal.run("hold", "nms", "--for", "2h"));
-        assertEquals(ExitCode.USAGE, terminal.run("hold", "nms", "--reason", "disk"));
         assertEquals(
                 ExitCode.USAGE,
-                terminal.run("hold", "nms", "--for", "2h", "--until", "17:30", "--reason", "disk"));
+                terminal.run("instance", "maintenance", "on", "nms", "--for", "2h"));
         assertEquals(
-                ExitCode.USAGE, terminal.run("hold", "nms", "--until", "soon", "--reason", "x"));
+                ExitCode.USAGE,
+                terminal.run("instance", "maintenance", "on", "nms", "--reason", "disk"));
+        assertEquals(
+                ExitCode.USAGE,
+                terminal.run(
+                        "instance",
+                        "maintenance",
+                        "on",
+                        "nms",
+                        "--for",
+                        "2h",
+                        "--until",
+                        "17:30",
+                        "--reason",
+                        "disk"));
+        assertEquals(
+                ExitCode.USAGE,
+                terminal.run(
+                        "instance",
+                        "maintenance",
+                        "on",
+                        "nms",
+                        "--until",
+                        "soon",
+                        "--reason",
+                        "x"));
         assertEquals(calls, node.calls().size());
         assertEquals(
                 ExitCode.DONE,
-                terminal.run("hold", "nms", "--until", "17:30", "--reason", "disk"),
+                terminal.run(
+                        "instance",
+                        "maintenance",
+                        "on",
+                        "nms",
+                        "--until",
+                        "17:30",
+                        "--reason",
+                        "disk"),
                 terminal.err());
     }
 

@@ -47,7 +47,7 @@ class NoticeCommandsTest {
                 "{\"version\":\"1\",\"destinations\":["
                         + "{\"name\":\"noc\",\"failures\":3,\"problem\":\"no\",\"lost\":0},"
                         + "{\"name\":\"duty\",\"reached\":\"03:12\",\"failures\":0,\"lost\":0}]}");
-        assertEquals(0, terminal.run("notices", "show"), terminal.err());
+        assertEquals(0, terminal.run("alerts", "show"), terminal.err());
         assertTrue(terminal.out().contains("noc: delivery failed 3 times in a row: no"));
         assertTrue(terminal.out().contains("duty: last delivery 03:12"));
     }
@@ -59,7 +59,7 @@ class NoticeCommandsTest {
                 200,
                 "[{\"node\":\"alpha\",\"arrived\":true,\"millis\":12},"
                         + "{\"node\":\"beta\",\"arrived\":false,\"millis\":0,\"problem\":\"no\"}]");
-        assertEquals(ExitCode.FAILED, terminal.run("notices", "test", "noc"), terminal.err());
+        assertEquals(ExitCode.FAILED, terminal.run("alerts", "test", "noc"), terminal.err());
         assertTrue(terminal.out().contains("Delivery from beta failed: no"), terminal.out());
     }
 
@@ -67,10 +67,10 @@ class NoticeCommandsTest {
     void aYamlFileIsSentAsTheSettingsAndABrokenOneIsNotSent() throws IOException {
         node.answers("PUT /api/v1/notices", 200, "{\"version\":\"2\"}");
         Path file = Files.writeString(directory.resolve("alerts.yaml"), "destinations: [");
-        assertEquals(ExitCode.FAILED, terminal.run("notices", "apply", "-f", file.toString()));
+        assertEquals(ExitCode.FAILED, terminal.run("alerts", "apply", "-f", file.toString()));
         assertTrue(node.calls().isEmpty(), node.calls()::toString);
         Files.writeString(file, "destinations:\n  - format: feishu\n");
-        assertEquals(0, terminal.run("notices", "apply", "-f", file.toString()), terminal.err());
+        assertEquals(0, terminal.run("alerts", "apply", "-f", file.toString()), terminal.err());
         assertTrue(
                 node.calls()
                         .get(0)

@@ -53,11 +53,11 @@ class PeopleCommandsTest {
     void aPasswordComesFromStandardInput() {
         node.answers("POST /api/v1/people/accounts", 201, "{\"name\":\"li.wei\"}");
         typed("four words in a row\nmore\n");
-        assertEquals(0, terminal.run("people", "add", "li.wei", "viewer"), terminal.err());
+        assertEquals(0, terminal.run("access", "users", "add", "li.wei", "viewer"), terminal.err());
         assertTrue(node.calls().get(0).contains("\"four words in a row\""), node.calls().get(0));
         assertFalse(terminal.out().contains("four"));
         typed("");
-        assertEquals(ExitCode.USAGE, terminal.run("people", "password", "li.wei"));
+        assertEquals(ExitCode.USAGE, terminal.run("access", "users", "password", "li.wei"));
     }
 
     @Test
@@ -66,10 +66,10 @@ class PeopleCommandsTest {
                 "GET /api/v1/people/accounts",
                 200,
                 "[{\"name\":\"王小明\",\"role\":\"operator\",\"since\":\"x\",\"version\":1}]");
-        assertEquals(0, terminal.run("people", "list"), terminal.err());
+        assertEquals(0, terminal.run("access", "users", "list"), terminal.err());
         assertEquals("王小明 operator", terminal.out().strip().replaceAll(" +", " "));
         node.answers("GET /api/v1/people/tokens", 200, "[]");
-        assertEquals(0, terminal.run("people", "token", "list"), terminal.err());
+        assertEquals(0, terminal.run("access", "tokens", "list"), terminal.err());
         assertEquals("There are no API tokens.", terminal.out().strip());
     }
 
@@ -82,22 +82,25 @@ class PeopleCommandsTest {
                         + "\"from\":\"-\",\"object\":\"POST b\",\"outcome\":\"DONE\",\"times\":2},"
                         + "{\"time\":\"w\",\"who\":\"li.wei\",\"object\":\"POST a\"}],"
                         + "\"next\":\"\",\"silent\":[\"beta\"]}");
-        assertEquals(0, terminal.run("audit", "--who", "li.wei", "--limit", "2"), terminal.err());
+        assertEquals(
+                0,
+                terminal.run("access", "audit", "--who", "li.wei", "--limit", "2"),
+                terminal.err());
         String lines = terminal.out();
         assertTrue(lines.indexOf("POST a") < lines.indexOf("POST b  DONE ×2"), lines);
         assertTrue(lines.contains("beta does not respond"), lines);
         node.answers("GET /api/v1/audit?limit=50", 200, "\ufeff\"time\"\r\n");
-        assertEquals(0, terminal.run("audit", "--csv"), terminal.err());
+        assertEquals(0, terminal.run("access", "audit", "--csv"), terminal.err());
         assertEquals("\ufeff\"time\"\r\n", terminal.out());
-        assertEquals(ExitCode.USAGE, terminal.run("audit", "--limit", "0"));
+        assertEquals(ExitCode.USAGE, terminal.run("access", "audit", "--limit", "0"));
     }
 
     @Test
     void changesNameTheAccountWhateverLettersItHas() {
         node.answers("PUT /api/v1/people/accounts/%E7%8E%8B%20x", 200, "{\"name\":\"王 x\"}");
-        assertEquals(0, terminal.run("people", "role", "王 x", "viewer"), terminal.err());
+        assertEquals(0, terminal.run("access", "users", "role", "王 x", "viewer"), terminal.err());
         node.answers("POST /api/v1/people/links", 200, "{\"url\":\"https://x/\",\"first\":true}");
-        assertEquals(0, terminal.run("people", "link"), terminal.err());
+        assertEquals(0, terminal.run("access", "users", "link"), terminal.err());
         assertTrue(terminal.out().endsWith("https://x/\n"), terminal.out());
     }
 
@@ -109,7 +112,7 @@ class PeopleCommandsTest {
         typed("reads\n");
         assertEquals(
                 0,
-                terminal.run("people", "directory", "set", file.toString(), "--password"),
+                terminal.run("access", "ldap", "set", file.toString(), "--password"),
                 terminal.err());
         String call = node.calls().get(0).replaceAll("\\s", "");
         assertTrue(call.contains("\"password\":\"reads\""), call);
@@ -118,11 +121,11 @@ class PeopleCommandsTest {
                 "GET /api/v1/people/sources",
                 200,
                 "{\"directory\":{\"servers\":[\"ldaps://dc1\"],\"base\":\"DC=x\"},\"provider\":null}");
-        assertEquals(0, terminal.run("people", "directory", "show"), terminal.err());
+        assertEquals(0, terminal.run("access", "ldap", "show"), terminal.err());
         assertTrue(
                 terminal.out().endsWith("servers:\n- ldaps://dc1\nbase: DC=x\n"), terminal.out());
         Files.writeString(file, "servers: [");
-        assertEquals(ExitCode.USAGE, terminal.run("people", "provider", "set", file.toString()));
+        assertEquals(ExitCode.USAGE, terminal.run("access", "oidc", "set", file.toString()));
     }
 
     @Test
@@ -132,11 +135,10 @@ class PeopleCommandsTest {
                 200,
                 "{\"server\":\"ldaps://dc1\",\"person\":\"CN=Ann\",\"proven\":false,"
                         + "\"said\":\"locked\",\"groups\":[\"CN=Night\"],\"role\":\"operator\"}");
-        assertEquals(0, terminal.run("people", "directory", "try", "ann"), terminal.err());
+        assertEquals(0, terminal.run("access", "ldap", "try", "ann"), terminal.err());
         assertTrue(terminal.out().endsWith("  CN=Night\nRole: operator\n"), terminal.out());
         typed("guessed\n");
-        assertEquals(
-                ExitCode.FAILED, terminal.run("people", "directory", "try", "ann", "--password"));
+        assertEquals(ExitCode.FAILED, terminal.run("access", "ldap", "try", "ann", "--password"));
         assertTrue(terminal.out().contains("The password was rejected: locked"), terminal.out());
     }
 }

@@ -23,22 +23,30 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The commands in the manual, the console and all texts have their current spelling and existing
+ * The commands in the manual, the console, all texts, scripts and examples exist, with their
  * options.
  */
 class QuotedCommandsTest {
     /** Ends at a quotation mark, punctuation, a shell operator, CJK text or the next command. */
     private static final Pattern QUOTED =
             Pattern.compile(
-                    "(?:(?<![\\w/.-])|bin/)understudy ([a-z](?:(?!understudy |[.:] )[\\w ./:=@{}$%+-])*)");
+                    "(?:(?:(?<![\\w/.-])|bin/)understudy|program \\+ \") ([a-z](?:(?!understudy |[.:] )[\\w ./:=@{}$%+-])*)");
 
     /**
-     * Daemons as group files name them, commands that do nothing, lines for FRR and BIND, and a
-     * verb that is filled in.
+     * Daemons as units and group files name them, the package, lines for FRR and BIND, and a verb
+     * that is filled in.
      */
     private static final Pattern EXEMPT =
             Pattern.compile(
-                    "(radius|devices|licences|presence)( --config .*)?|store reset|stand-in|(permit|name) .*|service \\{.*");
+                    "(witness|presence) --config .*|package|(permit|name) .*|service \\{.*");
+
+    /** Scripts have no extension. The demo builds the commands that it prints in Java. */
+    private static final Pattern SHIPPED =
+            Pattern.compile(
+                    ".*(/[^./]+|/demo/.*\\.java|\\.(md|properties|m?js|html|sh|ya?ml|json|service|spec|cfg))");
+
+    private static final Pattern WORD_LIST =
+            Pattern.compile("(?<=\\[)['\"]?understudy['\"]?(, ['\"]?[a-z-]+['\"]?(?=[,\\]]))+");
 
     private static final CommandLine TREE =
             CommandTree.build(new Terminal(Map.of(), Locale.ROOT).console());
@@ -69,8 +77,7 @@ class QuotedCommandsTest {
         List<String> faults = new ArrayList<>();
         int found = 0;
         for (Path file : files()) {
-            for (MatchResult match :
-                    QUOTED.matcher(Files.readString(file).replace("\\\n", "")).results().toList()) {
+            for (MatchResult match : QUOTED.matcher(text(file)).results().toList()) {
                 found++;
                 if (!isCurrent(match.group(1))) {
                     faults.add(file.getFileName() + ": " + match.group(1));
@@ -81,10 +88,28 @@ class QuotedCommandsTest {
         assertTrue(found > 1_000, "only " + found + " commands were found");
     }
 
+    /** Joins continued lines, and the words of a command that is written as a list. */
+    private static String text(Path file) throws IOException {
+        return WORD_LIST
+                .matcher(Files.readString(file).replace("\\\n", ""))
+                .replaceAll(list -> list.group().replaceAll("['\",]", ""));
+    }
+
     private static List<Path> files() throws IOException {
         List<Path> files = new ArrayList<>();
         for (String top :
-                List.of("README.md", "docs", "lib", "ha", "ejb", "batch", "web", "tools")) {
+                List.of(
+                        "README.md",
+                        "docs",
+                        "lib",
+                        "ha",
+                        "ejb",
+                        "batch",
+                        "web",
+                        "tools",
+                        "services",
+                        "bin/understudy",
+                        "config")) {
             Files.walkFileTree(
                     Path.of("../..", top),
                     new SimpleFileVisitor<>() {
@@ -102,7 +127,7 @@ class QuotedCommandsTest {
                         @Override
                         public FileVisitResult visitFile(
                                 Path file, BasicFileAttributes attributes) {
-                            if (file.toString().matches(".*\\.(md|properties|js|html)")) {
+                            if (SHIPPED.matcher(file.toString()).matches()) {
                                 files.add(file);
                             }
                             return FileVisitResult.CONTINUE;
@@ -113,7 +138,7 @@ class QuotedCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"hold nms", "backup recover", "status --jsn"})
+    @ValueSource(strings = {"hold nms", "witness add", "backup recover", "status --jsn"})
     void anOutdatedOrWrongCommandIsFound(String quoted) {
         assertFalse(isCurrent(quoted));
     }

@@ -95,6 +95,63 @@ class ReleaseCopyTest {
         assertFalse(cache.isPinned());
     }
 
+    /** Release 2 is installed, and the command is run by a service of a node on release 1. */
+    @ParameterizedTest
+    @CsvSource({
+        "node run --config x, 64m urgent member release 2",
+        "node --config x, 64m urgent member release 2",
+        "--lang en node run --config x, 64m urgent member release 2",
+        "node run-witness --config x, 64m urgent member release 2",
+        "witness --config x, 64m urgent member release 2",
+        "node run --help, 64m release 2",
+        "node stop, 64m release 2",
+        "service run radius --config x, 1g release 1",
+        "radius --config x, 1g release 1",
+        "service run presence --config x, 256m release 1",
+        "presence --config x, 256m release 1",
+        "devices --config x, 256m release 1",
+        "licences --config x, 256m release 1",
+        "radius users list, 64m release 2",
+        "devices list, 256m release 2",
+        "radius import --users x, 1g release 2",
+        "config import dbman x, 1g release 2",
+        "--lang=en alarms check, 96m release 2",
+        "backup create x, 128m release 2",
+        "backup standby check x, 64m release 2",
+    })
+    void theCommandDecidesOnHeapPriorityAndRelease(String command, String start) throws Exception {
+        shell(
+                """
+                cp -r home node-release
+                mkdir tools
+                printf '#!/bin/sh\\necho 0' | tee tools/id > tools/nice
+                chmod +x tools/*
+                cat > describe <<'END'
+                for word; do
+                    case $word in
+                        -Xmx*) printf '%s ' "${word#-Xmx}" ;;
+                        -Dunderstudy.urgent=true) printf 'urgent ' ;;
+                    esac
+                done
+                printf %s "${UNDERSTUDY_INSTALLATION:+member }"
+                END
+                """
+                        + INSTALL.formatted(2));
+        assertEquals(
+                start + "\n",
+                shell(
+                        "PATH=$PWD/tools:$PATH MEANWHILE='. ./describe' UNDERSTUDY_RELEASE=node-release"
+                                + " home/bin/understudy "
+                                + command));
+    }
+
+    @Test
+    void aPinnedBuildGetsTheArgumentsAsTheyWereTyped() throws Exception {
+        shell("home/libexec/copy-release; cp home/BUILD cache/pinned\n" + INSTALL.formatted(2));
+        String output = shell("MEANWHILE='echo \"$*\"' home/bin/understudy cluster upgrade status");
+        assertTrue(output.endsWith(".Main cluster upgrade status\nrelease 1\n"), output);
+    }
+
     @ParameterizedTest
     @CsvSource({"17, '', bundled", "17, --server /opt/payara6, release 1", "21, '', release 1"})
     void theBundledJavaReplacesOnlyAnOldOne(int version, String option, String output)

@@ -7882,24 +7882,6 @@ paths:
           $ref: "#/components/responses/Problem"
         default:
           $ref: "#/components/responses/Problem"
-  /api/v1/store/reset:
-    post:
-      tags:
-      - "store"
-      operationId: "storeReset"
-      summary: "Nothing needs to be reset"
-      description: "Changes nothing: any two voters that run give leases by themselves."
-      deprecated: true
-      x-permission: "member.recover"
-      responses:
-        "200":
-          description: "Nothing was to be done"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Done"
-        default:
-          $ref: "#/components/responses/Problem"
   /api/v1/tasks:
     get:
       tags:
@@ -11569,17 +11551,6 @@ components:
       - "current"
       - "maxLagSeconds"
       - "round"
-    Done:
-      type: "object"
-      properties:
-        reset:
-          type: "boolean"
-        note:
-          type:
-          - "string"
-          - "null"
-      required:
-      - "reset"
     EnableRequest:
       type: "object"
       properties:

@@ -82,23 +82,23 @@ class ServiceContractIT {
                 Files.writeString(
                         data.resolve("clients.conf"),
                         "client 127.0.0.1 { secret = '" + AcknowledgingSwitch.SECRET + "' }");
-        command.run("import freeradius --replace --users " + users + " --clients " + clients);
+        command.run("radius import --replace --users " + users + " --clients " + clients);
         installation.perform(
                 "sql",
                 "UPDATE nas SET changeport = " + installation.ports().get("switchPort"),
                 Map.of());
-        command.run("aaa users set mia --filter imported");
+        command.run("radius users set mia --filter imported");
         command.awaitLogin("mia", "moved", true, "Filter-Id = imported");
         installation.perform("account", "Start moved mia 0", Map.of());
         String sessions =
                 await().atMost(Duration.ofSeconds(60))
                         .until(
-                                () -> command.run("aaa sessions list mia"),
+                                () -> command.run("radius sessions list mia"),
                                 list -> list.contains("mia"));
         String id = sessions.lines().toList().get(1).split(" ", 2)[0];
-        command.run("aaa sessions change " + id + " Filter-Id=guests");
-        command.run("aaa sessions disconnect " + id);
-        command.run("aaa users remove mia");
+        command.run("radius sessions change " + id + " Filter-Id=guests");
+        command.run("radius sessions disconnect " + id);
+        command.run("radius users remove mia");
     }
 
     /** Runs last, because it leaves an administrator that the recordings do not know. */

@@ -74,6 +74,7 @@ public record UpgradeService(ProcedureContext context, ReleaseSwitch releases) i
         Command check =
                 Command.of(
                         cache.get().installation().resolve("bin/understudy").toString(),
+                        "cluster",
                         "upgrade",
                         "check-configuration");
         check.environment().put("UNDERSTUDY_BUILD", build);

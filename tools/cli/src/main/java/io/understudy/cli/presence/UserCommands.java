@@ -70,14 +70,6 @@ public final class UserCommands extends CommandGroup {
                 "remove");
     }
 
-    /** Returns both groups in one, as they were released. */
-    public static CommandLine released(Console console) {
-        CommandLine line = new CommandLine(new UserCommands(console));
-        List.of("groups", "disable", "enable").forEach(line.getCommandSpec()::removeSubcommand);
-        return line.addSubcommand(
-                line.getCommandSpec().removeSubcommand("failback").setCommandName("send-home"));
-    }
-
     static String server(String node) {
         return PRESENCE + "/servers/" + RestPath.encoded(node);
     }

@@ -17,7 +17,8 @@ import picocli.CommandLine.Command;
  * this before an upgrade or a rollback, so its name, input and exit code must not change.
  */
 @Command(name = "check-configuration", hidden = true)
-record CheckConfigurationCommand(Console console, InputStream in) implements Callable<Integer> {
+public record CheckConfigurationCommand(Console console, InputStream in)
+        implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {

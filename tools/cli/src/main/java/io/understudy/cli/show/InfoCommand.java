@@ -18,7 +18,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /**
- * {@code understudy cluster info} and {@code server-info}: the fields of the health-monitor pairs.
+ * {@code understudy cluster info} and {@code node info}: the fields of the health-monitor pairs.
  * Shows what a node says of itself; if it is down, what it saved last in its data directory. The
  * exit code is that of success either way: scripts read {@code running} in the machine form.
  */

@@ -110,7 +110,7 @@ class RestoreClusterCommandTest {
     }
 
     private int run(Terminal at, String command, String... options) {
-        List<String> words = new ArrayList<>(List.of("cluster-backup", command));
+        List<String> words = new ArrayList<>(List.of("backup", command));
         words.add(directory.resolve("archive").toString());
         words.addAll(List.of("--passphrase-file", directory.resolve("passphrase").toString()));
         words.addAll(List.of(options));
@@ -132,11 +132,12 @@ class RestoreClusterCommandTest {
 
     @Test
     void aRepeatedRestoreResumesAndAJoiningNodeGetsItsOwnFiles() throws Exception {
-        assertEquals(0, run(terminal, "restore", "--no-start", "--no-wait"), terminal.err());
+        assertEquals(
+                0, run(terminal, "restore-cluster", "--no-start", "--no-wait"), terminal.err());
         String secret = Files.readString(directory.resolve("alpha/secret"));
         Terminal waiting = new Terminal(Map.of(), Locale.ROOT);
         CompletableFuture<Integer> resumed =
-                CompletableFuture.supplyAsync(() -> run(waiting, "restore", "--no-start"));
+                CompletableFuture.supplyAsync(() -> run(waiting, "restore-cluster", "--no-start"));
         String code =
                 Awaitility.await()
                         .atMost(Duration.ofSeconds(60))
@@ -155,7 +156,7 @@ class RestoreClusterCommandTest {
 
         assertEquals(0, join(code, "witness"), terminal.err());
         assertEquals(0, resumed.get(60, TimeUnit.SECONDS), waiting.err());
-        assertEquals(1, run(terminal, "restore", "--no-start"));
+        assertEquals(1, run(terminal, "restore-cluster", "--no-start"));
         assertTrue(terminal.err().contains("already belongs to a cluster"), terminal.err());
     }
 
@@ -163,7 +164,7 @@ class RestoreClusterCommandTest {
     void aClusterWhoseNodeAnswersIsNotRestored() throws IOException {
         try (ServerSocket beta =
                 new ServerSocket(port + 1, 1, InetAddress.getByName("127.85.7.2"))) {
-            assertEquals(1, run(terminal, "restore", "--no-start"), beta.toString());
+            assertEquals(1, run(terminal, "restore-cluster", "--no-start"), beta.toString());
         }
         assertTrue(terminal.err().contains("its node beta responds"), terminal.err());
         assertFalse(Files.exists(directory.resolve("alpha")));
@@ -171,7 +172,8 @@ class RestoreClusterCommandTest {
 
     @Test
     void aNodeThatAwaitsDatabasesRefusesTheArchiveOfAnotherCluster() throws IOException {
-        assertEquals(0, run(terminal, "restore", "--no-start", "--no-wait"), terminal.err());
+        assertEquals(
+                0, run(terminal, "restore-cluster", "--no-start", "--no-wait"), terminal.err());
         Files.write(
                 directory.resolve("alpha/data/restore.json"),
                 PeerJson.write(
@@ -180,7 +182,7 @@ class RestoreClusterCommandTest {
                                 RestoreRecord.Phase.AWAITING_DATABASES,
                                 List.of(),
                                 List.of())));
-        assertEquals(1, run(terminal, "restore", "--no-start"));
+        assertEquals(1, run(terminal, "restore-cluster", "--no-start"));
         assertTrue(terminal.err().contains("from another cluster"), terminal.err());
     }
 
@@ -215,7 +217,7 @@ class RestoreClusterCommandTest {
     @Test
     void aMissingShareIsRefusedWithAdviceThatWorks() throws IOException {
         writePairWithShare("campus", "node.properties");
-        assertEquals(1, run(terminal, "restore", "--no-start", "--no-wait"));
+        assertEquals(1, run(terminal, "restore-cluster", "--no-start", "--no-wait"));
         assertTrue(terminal.err().contains("--set cluster.share=DIR"), terminal.err());
         assertFalse(Files.exists(directory.resolve("alpha")));
 
@@ -225,7 +227,7 @@ class RestoreClusterCommandTest {
                 0,
                 run(
                         terminal,
-                        "restore",
+                        "restore-cluster",
                         "--no-start",
                         "--no-wait",
                         "--set",
@@ -241,7 +243,7 @@ class RestoreClusterCommandTest {
     @Test
     void aDemoIsRestoredWithoutItsShare() throws IOException {
         writePairWithShare("demo", "alpha.properties");
-        assertEquals(0, run(terminal, "restore"), terminal.err());
+        assertEquals(0, run(terminal, "restore-cluster"), terminal.err());
     }
 
     @Test
@@ -259,7 +261,7 @@ class RestoreClusterCommandTest {
                     writer -> writer.add("events/1.jsonl", entry -> entry.write(noise)));
         }
         Files.write(archive, Arrays.copyOf(out.toByteArray(), 2_000_000));
-        assertEquals(1, run(terminal, "restore", "--no-start", "--no-wait"));
+        assertEquals(1, run(terminal, "restore-cluster", "--no-start", "--no-wait"));
         assertTrue(terminal.out().contains("Backup of the cluster"), terminal.out());
         assertFalse(Files.exists(directory.resolve("alpha")));
     }

@@ -75,7 +75,7 @@ class CompareInputTest {
         options.put("--timeout", "1");
         options.putAll(changed);
         options.values().removeIf(String::isEmpty);
-        List<String> arguments = new ArrayList<>(List.of("aaa", "compare"));
+        List<String> arguments = new ArrayList<>(List.of("radius", "compare"));
         options.forEach((option, value) -> arguments.add(option + "=" + value));
         arguments.add(Files.write(directory.resolve("logins.txt"), requests).toString());
         return terminal.run(arguments.toArray(String[]::new));

@@ -126,7 +126,7 @@ class CompareWithFreeRadiusTest {
         List<String> arguments =
                 new ArrayList<>(
                         List.of(
-                                "aaa",
+                                "radius",
                                 "compare",
                                 Files.writeString(directory.resolve("logins.txt"), requests)
                                         .toString(),

@@ -55,7 +55,7 @@ class CopyPagesTest {
     void everyPageFitsIntoEightyColumnsInEveryLanguage() throws IOException {
         for (String language : List.of("en", "zh_CN", "zh_TW", "ko", "ja")) {
             for (String command :
-                    List.of("backup status nms", "backup list nms", "preflight nms")) {
+                    List.of("backup status nms", "backup list nms", "backup standby check nms")) {
                 Terminal user = user(CommandTexts.locale(language));
                 user.run(command.split(" "));
                 assertFalse(user.out().isEmpty(), user.err());
@@ -120,7 +120,7 @@ class CopyPagesTest {
     @Test
     void preflightNamesTheMendAndFails() throws IOException {
         Terminal user = user(Locale.ROOT);
-        assertEquals(ExitCode.FAILED, user.run("preflight", "nms"), user.err());
+        assertEquals(ExitCode.FAILED, user.run("backup", "standby", "check", "nms"), user.err());
         assertTrue(user.out().contains("Make room below the restore path"), user.out());
         assertTrue(user.out().contains("0.4 GiB free, 1.1 GiB needed"), user.out());
     }
@@ -129,7 +129,8 @@ class CopyPagesTest {
     void preflightLooksWhereItIsToldToOrNothingIsKnown() throws IOException {
         node.answers("POST " + BASE + "/preflight", 200, json(Views.preflight(true)));
         Terminal user = user(Locale.ROOT);
-        assertEquals(ExitCode.DONE, user.run("preflight", "nms", "--now"), user.err());
+        assertEquals(
+                ExitCode.DONE, user.run("backup", "standby", "check", "nms", "--now"), user.err());
         assertTrue(user.out().contains("passed."), user.out());
         assertEquals(List.of("POST " + BASE + "/preflight {}"), posts());
     }

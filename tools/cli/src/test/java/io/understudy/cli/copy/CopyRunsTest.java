@@ -136,7 +136,10 @@ class CopyRunsTest {
     @Test
     void aRestoreSaysWhatIsReplacedAndLost() throws IOException {
         standby("beta", "alpha").answers(BEGIN, 202, DONE);
-        int ended = user.run("restore run nms perf_db vlan_db --replace-own --yes".split(" "));
+        int ended =
+                user.run(
+                        "backup standby restore nms perf_db vlan_db --replace-own --yes"
+                                .split(" "));
         assertEquals(ExitCode.DONE, ended, user.err());
         for (String said :
                 List.of(
@@ -157,11 +160,11 @@ class CopyRunsTest {
             delimiter = '|',
             textBlock =
                     """
-                    beta  | alpha | restore run nms                       | have local changes
-                    beta  | alpha | restore run nms perf_db               | there is no terminal
-                    beta  | alpha | restore run nms ead --yes             | beta has no backup set of ead.
-                    beta  | alpha | restore run nms --set gone --yes      | beta has no backup set gone of nms.
-                    alpha | alpha | restore run nms perf_db --yes         | alpha is active for nms
+                    beta  | alpha | backup standby restore nms                  | have local changes
+                    beta  | alpha | backup standby restore nms perf_db          | there is no terminal
+                    beta  | alpha | backup standby restore nms ead --yes        | beta has no backup set of ead.
+                    beta  | alpha | backup standby restore nms --set gone --yes | beta has no backup set gone of nms.
+                    alpha | alpha | backup standby restore nms perf_db --yes    | alpha is active for nms
                     """)
     void aRestoreThatMustNotBeIsNotBegun(String asked, String active, String line, String said) {
         standby(asked, active);
@@ -178,7 +181,8 @@ class CopyRunsTest {
     @Test
     void theReplacedDatabaseIsLiveAgain() throws IOException {
         node.answers(BEGIN, 202, DONE);
-        assertEquals(ExitCode.DONE, user.run("restore", "back", "nms", "perf_db"), user.err());
+        assertEquals(
+                ExitCode.DONE, user.run("backup", "standby", "undo", "nms", "perf_db"), user.err());
         assertEquals("BACK", posted().get("kind").asText());
     }
 
@@ -187,12 +191,12 @@ class CopyRunsTest {
             delimiter = '|',
             textBlock =
                     """
-                    backup drill --set a         | INSTANCE is missing.
-                    restore back nms                | DATABASE is missing.
-                    backup stop nms                 | RUN is missing.
-                    backup run nms --wait soon      | Invalid duration "soon".
-                    backup drill nms --set          | The option --set requires a value.
-                    preflight nms --new             | Unknown option "--new".
+                    backup drill --set a           | INSTANCE is missing.
+                    backup standby undo nms        | DATABASE is missing.
+                    backup stop nms                | RUN is missing.
+                    backup run nms --wait soon     | Invalid duration "soon".
+                    backup drill nms --set         | The option --set requires a value.
+                    backup standby check nms --new | Unknown option "--new".
                     """)
     void wrongUsageIsSaid(String line, String said) {
         assertEquals(ExitCode.USAGE, user.run(line.split(" ")));

@@ -47,7 +47,8 @@ class ImportCommandTest {
 
     @Test
     void theResultIsAGroupFileThatCanBeApplied() throws IOException {
-        String command = "import " + file(FILE) + " --nodes here,there --databases ead,vlan_db";
+        String command =
+                "config import dbman " + file(FILE) + " --nodes here,there --databases ead,vlan_db";
         assertEquals(ExitCode.DONE, terminal.run(command.split(" ")), terminal.err());
         List<GroupConfiguration> groups =
                 YamlDocument.groups(terminal.out(), ValidationContext.unknown()).orThrow();
@@ -62,7 +63,7 @@ class ImportCommandTest {
 
     @Test
     void whatIsLeftIsSaidByLineAndNoPasswordAnywhere() throws IOException {
-        String command = "import " + file(FILE) + " --databases ead,vlan_db";
+        String command = "config import dbman " + file(FILE) + " --databases ead,vlan_db";
         for (String language : List.of("en", "zh_CN", "zh_TW", "ko", "ja")) {
             Terminal user = new Terminal(Map.of(), CommandTexts.locale(language));
             assertEquals(ExitCode.DONE, user.run(command.split(" ")), user.err());
@@ -78,7 +79,7 @@ class ImportCommandTest {
 
     @Test
     void databasesThatAreOnlyCountedHaveToBeNamed() throws IOException {
-        assertEquals(ExitCode.FAILED, terminal.run("import", file(FILE)));
+        assertEquals(ExitCode.FAILED, terminal.run("config", "import", "dbman", file(FILE)));
         assertEquals("", terminal.out());
         assertTrue(terminal.err().contains("--databases"), terminal.err());
         assertTrue(terminal.err().contains("DBCount1"), terminal.err());
@@ -86,9 +87,12 @@ class ImportCommandTest {
 
     @Test
     void whatIsNoSuchFileIsRefused() throws IOException {
-        assertEquals(ExitCode.FAILED, terminal.run("import", directory + "/missing"));
-        assertEquals(ExitCode.FAILED, terminal.run("import", file("x".repeat(2_000_000))));
-        assertEquals(ExitCode.USAGE, terminal.run("import"));
+        assertEquals(
+                ExitCode.FAILED, terminal.run("config", "import", "dbman", directory + "/missing"));
+        assertEquals(
+                ExitCode.FAILED,
+                terminal.run("config", "import", "dbman", file("x".repeat(2_000_000))));
+        assertEquals(ExitCode.USAGE, terminal.run("config", "import", "dbman"));
         assertTrue(terminal.err().contains("FILE is missing."), terminal.err());
     }
 }

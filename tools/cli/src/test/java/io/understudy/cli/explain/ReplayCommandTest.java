@@ -70,7 +70,9 @@ class ReplayCommandTest {
 
     @Test
     void whatComesOutTheSameIsDone() throws IOException {
-        int exit = terminal.run("replay", file("{\"scenario\":\"x\"}", decision()).toString());
+        int exit =
+                terminal.run(
+                        "instance", "replay", file("{\"scenario\":\"x\"}", decision()).toString());
         assertEquals(ExitCode.DONE, exit, terminal.err());
         assertTrue(terminal.out().contains("1 decisions replayed: 1 identical, 0 different"));
     }
@@ -78,7 +80,7 @@ class ReplayCommandTest {
     @Test
     void aDifferenceIsShownAndFails() throws IOException {
         String other = decision().replace("\"ReadLease\"", "\"Nudge\"");
-        assertEquals(ExitCode.FAILED, terminal.run("replay", file(other).toString()));
+        assertEquals(ExitCode.FAILED, terminal.run("instance", "replay", file(other).toString()));
         assertTrue(terminal.out().contains("then: STANDBY; Nudge"), terminal.out());
         assertTrue(terminal.out().contains("now:  STANDBY; ReadLease"), terminal.out());
     }
@@ -92,7 +94,7 @@ class ReplayCommandTest {
 
     @Test
     void linesOfTheFirstVersionAreNamedAndTheRestIsTakenAgain() throws IOException {
-        int exit = terminal.run("replay", file(earlier(), decision()).toString());
+        int exit = terminal.run("instance", "replay", file(earlier(), decision()).toString());
         assertEquals(ExitCode.DONE, exit, terminal.err());
         List<String> said = terminal.out().lines().toList();
         assertEquals(2, said.size(), terminal.out());
@@ -105,16 +107,17 @@ class ReplayCommandTest {
 
     @Test
     void aFileOfTheFirstVersionAloneIsNoFailure() throws IOException {
-        int exit = terminal.run("replay", file(earlier()).toString());
+        int exit = terminal.run("instance", "replay", file(earlier()).toString());
         assertEquals(ExitCode.DONE, exit, terminal.err());
         assertTrue(terminal.out().contains("version 0.1 recorded them"), terminal.out());
     }
 
     @Test
     void whatIsNoDecisionIsRefused() throws IOException {
-        assertEquals(ExitCode.FAILED, terminal.run("replay", file("no", "{}").toString()));
+        assertEquals(
+                ExitCode.FAILED, terminal.run("instance", "replay", file("no", "{}").toString()));
         assertTrue(terminal.err().contains("contains no decision"), terminal.err());
-        assertEquals(ExitCode.FAILED, terminal.run("replay", "/nowhere/at/all"));
+        assertEquals(ExitCode.FAILED, terminal.run("instance", "replay", "/nowhere/at/all"));
         assertTrue(terminal.err().contains("Cannot read the file"), terminal.err());
     }
 }

@@ -173,7 +173,7 @@ class FreeRadiusFilesTest {
         Path file = Files.writeString(directory.resolve("file"), text, Charset.forName("GBK"));
         assertEquals(
                 ExitCode.FAILED,
-                terminal.run("import", "freeradius", "--dry-run", option, file.toString()));
+                terminal.run("radius", "import", "--dry-run", option, file.toString()));
         assertTrue(terminal.err().contains(error), terminal.err());
         assertFalse(terminal.err().contains("hunter2"), terminal.err());
     }
@@ -200,11 +200,7 @@ class FreeRadiusFilesTest {
         assertEquals(
                 ExitCode.FAILED,
                 terminal.run(
-                        "import",
-                        "freeradius",
-                        "--accept-differences",
-                        "--users",
-                        users.toString()));
+                        "radius", "import", "--accept-differences", "--users", users.toString()));
         assertTrue(terminal.out().contains("radiusd.conf:10  only_staff"), terminal.out());
         assertTrue(terminal.err().contains("--accept-wider-access"), terminal.err());
     }
@@ -251,8 +247,7 @@ class FreeRadiusFilesTest {
                         "ann Cleartext-Password := hunter2\n Site-Key = hunter2");
         assertEquals(
                 ExitCode.DONE,
-                terminal.run(
-                        "import", "freeradius", "--dry-run", "--json", "--users", file.toString()),
+                terminal.run("radius", "import", "--dry-run", "--json", "--users", file.toString()),
                 terminal.err());
         JsonNode listed = NodeClient.JSON.readTree(terminal.out()).path("findings");
         assertEquals(

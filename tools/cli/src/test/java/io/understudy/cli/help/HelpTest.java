@@ -37,10 +37,12 @@ class HelpTest {
                     node show                    | Unknown command or argument "show". Did you mean list?
                     user add                     | Unknown command or argument "user add". Did you mean understudy access users add / understudy radius users add / understudy chat users add?
                     maintenance on               | Unknown command or argument "maintenance on". Did you mean understudy instance maintenance on?
+                    upgrade                      | Unknown command or argument "upgrade". Did you mean understudy cluster upgrade
+                    witness add                  | Unknown command or argument "witness add". Did you mean understudy cluster witness add?
                     status --jsn                 | Unknown option "--jsn". Did you mean --json?
                     switchover                   | INSTANCE is missing.
                     switchover nms --comment     | The option --comment requires a value.
-                    apply                        | --file is missing.
+                    config apply                 | --file is missing.
                     status --url a --url b       | --url is specified more than once.
                     events --after soon          | Invalid value "soon" for --after.
                     """)
@@ -86,15 +88,6 @@ class HelpTest {
         assertTrue(documented.contains("failback"), documented::toString);
         assertTrue(user.out().contains("\n\n" + heading + "\n  switchover "), user.out());
         user.out().lines().forEach(line -> assertTrue(Columns.width(line) <= 80, line));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"fallback", "stand-in", "store"})
-    void commandForOldScriptsIsUnlistedButHasItsOwnHelp(String command) {
-        assertEquals(ExitCode.DONE, terminal.run("--help"));
-        assertFalse(terminal.out().contains("  " + command + " "), terminal.out());
-        assertEquals(ExitCode.DONE, terminal.run(command, "--help"));
-        assertTrue(terminal.out().contains("Usage: understudy " + command), terminal.out());
     }
 
     @ParameterizedTest

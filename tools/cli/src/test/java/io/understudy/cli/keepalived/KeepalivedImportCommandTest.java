@@ -402,7 +402,8 @@ class KeepalivedImportCommandTest {
     }
 
     private int run(Path file, String... options) {
-        List<String> arguments = new ArrayList<>(List.of("import", "keepalived", file.toString()));
+        List<String> arguments =
+                new ArrayList<>(List.of("config", "import", "keepalived", file.toString()));
         arguments.addAll(List.of(options));
         return terminal.run(arguments.toArray(String[]::new));
     }

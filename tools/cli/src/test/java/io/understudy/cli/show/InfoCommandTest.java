@@ -67,7 +67,7 @@ class InfoCommandTest {
     @Test
     void aRunningNodeIsAsked() {
         node.answers("GET /api/v1/node/ha-info", 200, HA.formatted("false"));
-        assertEquals(ExitCode.DONE, terminal.run("ha-info"), terminal.err());
+        assertEquals(ExitCode.DONE, terminal.run("cluster", "info"), terminal.err());
         assertEquals(
                 List.of(
                         "Node alpha is running and reports:",
@@ -84,31 +84,32 @@ class InfoCommandTest {
                         "  Current state:                  PRIMARY_ACTIVE"),
                 terminal.out().lines().map(String::stripTrailing).toList());
         node.answers("GET /api/v1/node/server-info", 200, HA.formatted("true"));
-        assertEquals(ExitCode.DONE, terminal.run("server-info"), terminal.err());
+        assertEquals(ExitCode.DONE, terminal.run("node", "info"), terminal.err());
         assertTrue(terminal.out().contains("dormant"), terminal.out());
     }
 
     @Test
     void ofANodeThatIsDownTheLastSavedStateIsShown() throws IOException {
         node.close();
-        assertEquals(ExitCode.UNREACHABLE, terminal.run("ha-info"));
+        assertEquals(ExitCode.UNREACHABLE, terminal.run("cluster", "info"));
         Files.writeString(
                 directory.resolve(SavedInfos.FILE),
                 "{\"starts\": 3, \"stopped\": true, \"ha\": %s, \"server\": null}"
                         .formatted(HA.formatted("false")));
-        assertEquals(ExitCode.DONE, terminal.run("ha-info"), terminal.err());
+        assertEquals(ExitCode.DONE, terminal.run("cluster", "info"), terminal.err());
         assertTrue(terminal.out().startsWith("Node alpha is stopped"), terminal.out());
         List<String> lines = terminal.out().lines().map(String::stripTrailing).toList();
         assertEquals(
                 "  Last shutdown state:            PRIMARY_ACTIVE", lines.get(lines.size() - 1));
         assertFalse(terminal.out().contains("Heartbeat"), terminal.out());
-        assertEquals(ExitCode.UNREACHABLE, terminal.run("server-info"), terminal.out());
-        assertEquals(ExitCode.DONE, terminal.run("ha-info", "--json"));
+        assertEquals(ExitCode.UNREACHABLE, terminal.run("node", "info"), terminal.out());
+        assertEquals(ExitCode.DONE, terminal.run("cluster", "info", "--json"));
         JsonNode json = new ObjectMapper().readTree(terminal.out());
         assertFalse(json.get("running").asBoolean());
         assertEquals("ha-base", json.at("/sections/0/name").asText());
-        assertEquals(ExitCode.DONE, terminal.run("ha-info", "--data", directory.toString()));
-        assertEquals(ExitCode.FAILED, terminal.run("ha-info", "--data", "/nowhere"));
+        assertEquals(
+                ExitCode.DONE, terminal.run("cluster", "info", "--data", directory.toString()));
+        assertEquals(ExitCode.FAILED, terminal.run("cluster", "info", "--data", "/nowhere"));
         assertTrue(terminal.err().contains("/nowhere"), terminal.err());
     }
 
@@ -117,7 +118,7 @@ class InfoCommandTest {
         node.answers("GET /api/v1/node/ha-info", 200, HA.formatted("true"));
         for (String language : List.of("en", "zh_CN", "zh_TW", "ko", "ja")) {
             Terminal user = user(CommandTexts.locale(language));
-            assertEquals(ExitCode.DONE, user.run("ha-info"), user.err());
+            assertEquals(ExitCode.DONE, user.run("cluster", "info"), user.err());
             user.out()
                     .lines()
                     .forEach(line -> assertTrue(Columns.width(line) <= 80, language + ": " + line));

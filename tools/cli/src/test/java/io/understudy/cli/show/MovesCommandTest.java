@@ -75,7 +75,7 @@ class MovesCommandTest {
     void showsWhatEachPartTook() throws IOException {
         node.answers("GET /api/v1/instances/nms/moves", 200, moves());
         Terminal terminal = terminal(Locale.ROOT);
-        assertEquals(ExitCode.DONE, terminal.run("moves", "nms"), terminal.err());
+        assertEquals(ExitCode.DONE, terminal.run("instance", "history", "nms"), terminal.err());
         assertTrue(terminal.out().contains("Failover of nms from alpha to beta: 1.4 s"));
         assertTrue(terminal.out().contains("Detect 810 ms, Fence 90 ms, Start 550 ms"));
         terminal.out().lines().forEach(line -> assertTrue(line.length() <= 80, line));
@@ -85,7 +85,7 @@ class MovesCommandTest {
     void speaksTheUsersLanguage() throws IOException {
         node.answers("GET /api/v1/instances/nms/moves", 200, moves());
         Terminal terminal = terminal(Locale.JAPAN);
-        assertEquals(ExitCode.DONE, terminal.run("moves", "nms"), terminal.err());
+        assertEquals(ExitCode.DONE, terminal.run("instance", "history", "nms"), terminal.err());
         assertTrue(terminal.out().contains("検知 810 ms"), terminal.out());
     }
 
@@ -93,7 +93,7 @@ class MovesCommandTest {
     void saysWhereThereAreNone() throws IOException {
         node.answers("GET /api/v1/instances/nms/moves", 200, "[]");
         Terminal terminal = terminal(Locale.ROOT);
-        assertEquals(ExitCode.DONE, terminal.run("moves", "nms"));
+        assertEquals(ExitCode.DONE, terminal.run("instance", "history", "nms"));
         assertTrue(terminal.out().contains("No failovers, switchovers or failbacks are recorded."));
     }
 }

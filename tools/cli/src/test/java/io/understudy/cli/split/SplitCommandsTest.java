@@ -50,14 +50,14 @@ class SplitCommandsTest {
         node.answers("GET /api/v1/splits/7/export", 200, "PK");
         assertEquals(
                 ExitCode.FAILED,
-                terminal.run("split", "export", "7", "-o", directory + "/rows.zip"));
+                terminal.run("instance", "split", "export", "7", "-o", directory + "/rows.zip"));
         assertTrue(terminal.err().contains("was interrupted"), terminal.err());
         assertEquals(List.of(), List.of(directory.toFile().list()));
     }
 
     @Test
     void aDropNeedsConsent() {
-        assertEquals(ExitCode.USAGE, terminal.run("split", "drop", "7"));
+        assertEquals(ExitCode.USAGE, terminal.run("instance", "split", "drop", "7"));
         assertEquals(List.of(), node.calls());
     }
 
@@ -73,7 +73,7 @@ class SplitCommandsTest {
                   {"instance": "nms", "database": "b", "outcome": "FAILED",
                    "problem": "damaged", "tables": []}]}
                 """);
-        assertEquals(ExitCode.FAILED, terminal.run("split", "show", "7"));
+        assertEquals(ExitCode.FAILED, terminal.run("instance", "split", "show", "7"));
         assertTrue(terminal.out().contains("t: 3 only on the losing node"), terminal.out());
         assertTrue(terminal.out().contains("nms/b cannot be read: damaged"), terminal.out());
         assertFalse(terminal.out().contains("\b"));
@@ -89,7 +89,7 @@ class SplitCommandsTest {
                   {"id": "7", "partedAt": "a", "settledAt": "b", "winner": "beta", "loser": "alpha",
                    "copies": [{"instance": "nms", "database": "config", "state": "COLD"}]}]}
                 """);
-        assertEquals(ExitCode.DONE, terminal.run("split", "list"), terminal.err());
+        assertEquals(ExitCode.DONE, terminal.run("instance", "split", "list"), terminal.err());
         assertTrue(terminal.out().contains("nms/config: cold standby"), terminal.out());
         assertTrue(terminal.out().contains("beta does not respond"), terminal.out());
     }

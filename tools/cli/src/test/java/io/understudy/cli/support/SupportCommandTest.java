@@ -94,7 +94,8 @@ class SupportCommandTest {
 
     private Map<String, String> packed() throws IOException {
         Path file = directory.resolve("out.zip");
-        assertEquals(ExitCode.DONE, terminal.run("support", "--output", file.toString()));
+        assertEquals(
+                ExitCode.DONE, terminal.run("cluster", "support", "--output", file.toString()));
         assertEquals(
                 "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         Map<String, String> texts = new TreeMap<>();
@@ -163,7 +164,8 @@ class SupportCommandTest {
         assertTrue(texts.get("missing.txt").contains("alpha events: "), texts.get("missing.txt"));
         Path file = directory.resolve("out.zip");
         byte[] before = Files.readAllBytes(file);
-        assertEquals(ExitCode.FAILED, terminal.run("support", "--output", file.toString()));
+        assertEquals(
+                ExitCode.FAILED, terminal.run("cluster", "support", "--output", file.toString()));
         assertTrue(terminal.err().contains("--output"), terminal.err());
         assertEquals(before.length, Files.size(file));
     }

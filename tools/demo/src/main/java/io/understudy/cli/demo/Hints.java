@@ -20,7 +20,7 @@ record Hints(Demo demo, CommandTexts messages, String program, boolean ownServic
             lines.add("  " + node + "  " + layout.url(node) + "/  " + layout.token(node));
         }
         String home = DemoLayout.NODES.get(0);
-        lines.add("  HTTPS  " + layout.httpsUrl(home) + "/  " + program + " authority");
+        lines.add("  HTTPS  " + layout.httpsUrl(home) + "/  " + program + " access ca");
         demo.selection()
                 .ifPresent(
                         line -> lines.addAll(List.of(messages.text("demo.select"), "  " + line)));

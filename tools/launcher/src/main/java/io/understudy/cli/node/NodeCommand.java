@@ -43,8 +43,8 @@ public final class NodeCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the parent of the node commands. Released units run a node with it, so it has the
-     * same options, but hidden.
+     * Returns the parent of the node commands. Units run a node with it, so it has the same
+     * options, but hidden.
      */
     public static CommandSpec group(Console console) {
         CommandSpec group = CommandSpec.forAnnotatedObject(new NodeCommand(console));
