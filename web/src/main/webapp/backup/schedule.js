@@ -1,6 +1,7 @@
 // The form for the schedule, places, retention and passphrase of cluster backups.
 
 import { h } from "../page/dom.js";
+import { fileText } from "../page/encodings.js";
 import { errorsOf, field, focusFirstError, formErrors, onEdit, onSubmit, passwordInput, select, textInput } from "../page/field.js";
 import { mark } from "../page/listing.js";
 import { may } from "../page/me.js";
@@ -85,6 +86,7 @@ export class ScheduleForm {
     const written = `${frequency === "every" ? "every " : ""}${schedule.normalize("NFKC").trim()}`;
     const storage = STORAGE.filter((name) => name in this.#edits)
       .map((name) => [name, STORAGE_TEXTS.includes(name) ? this.#edits[name] : Number(this.#edits[name])]);
+    const rcloneFile = rcloneConfig && chosenFile();
     this.#errors = mismatch(passphrase, repeat, "repeat");
     if (this.#errors.length === 0) {
       this.#busy = true;
@@ -93,7 +95,7 @@ export class ScheduleForm {
         this.stored = await request("PUT", "cluster-backup/schedule", {
           schedule: "schedule" in this.#edits ? written : undefined, directory: directory?.trim(),
           keep: keep === undefined ? undefined : Number(keep), passphrase: passphrase || undefined,
-          offSite, rcloneConfig: rcloneConfig && await chosenFile()?.text(), offSiteKeep: offSiteKeep === undefined ? undefined : Number(offSiteKeep),
+          offSite, rcloneConfig: rcloneFile && await fileText(rcloneFile, { fatal: true }), offSiteKeep: offSiteKeep === undefined ? undefined : Number(offSiteKeep),
           pointInTime: pointInTime === undefined ? undefined : pointInTime === "true", drill, compare,
           storage: storage.length > 0 ? Object.fromEntries(storage) : undefined,
         });

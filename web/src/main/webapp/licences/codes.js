@@ -1,9 +1,11 @@
 // The issuer's authorisation codes, and the licences that are issued for them.
 
 import { h } from "../page/dom.js";
+import { ENCODINGS, fileText, isEncodingMismatch, legacyEncoding } from "../page/encodings.js";
 import { field, form, query, save, send } from "../page/form.js";
 import { list } from "../page/list.js";
-import { attempt, button, get, keep, mark, openListing, reload, small } from "../page/listing.js";
+import { attempt, button, choice, get, keep, mark, openListing, reload, small } from "../page/listing.js";
+import { Refusal } from "../page/node.js";
 import { PagedRows, fromRoute } from "../page/pagedrows.js";
 import { minute, number, t } from "../page/text.js";
 import { grantText, input, showIssued } from "./issued.js";
@@ -79,13 +81,24 @@ async function base64(file) {
 function redeem() {
   form(t("licences.redeem"), [h("p", {}, t("licences.redeem-why")),
     h("div", { class: "form" }, field("ask-file", "licences.host-file", { type: "file", required: true }, undefined),
-      field("ask-sheet", "licences.codes-file", { type: "file" }, "licences.codes-file-hint")),
+      field("ask-sheet", "licences.codes-file", { type: "file" }, "licences.codes-file-hint"),
+      choice("ask-encoding", "sheet.encoding", ENCODINGS.map((one) => [one, one]), "UTF-8")),
     h("label", {}, h("span", {}, t("licences.codes-typed")), h("textarea", { id: "ask-codes", rows: 4, spellcheck: "false", autocapitalize: "characters" })),
   ], t("licences.redeem-now"), async () => {
     const sheet = input("ask-sheet").files?.[0];
-    // The signed part is ASCII, so a file in UTF-16 only has null bytes in between.
-    const hostFile = (await input("ask-file").files?.[0].text())?.replaceAll("\0", "");
-    showIssued(await send("POST", "licences/codes/licences", { hostFile, codes: [input("ask-codes").value], spreadsheet: sheet && await base64(sheet) }));
+    const host = input("ask-file").files?.[0];
+    const hostFile = host && await fileText(host, { fatal: false });
+    const encodings = input("ask-encoding");
+    const encoding = encodings.value;
+    try {
+      showIssued(await send("POST", "licences/codes/licences", { hostFile, codes: [input("ask-codes").value], spreadsheet: sheet && await base64(sheet), encoding }));
+    } catch (failure) {
+      if (!isEncodingMismatch(failure)) {
+        throw failure;
+      }
+      encodings.value = encoding === "UTF-8" ? legacyEncoding() : encoding;
+      throw new Refusal({ detail: t("sheet.other-encoding", { name: sheet?.name, encoding }), next: null });
+    }
     await reload();
   }, "ask-file");
 }

@@ -3,6 +3,7 @@
 import { command as inlineCommand, commandBlock } from "./command.js";
 import { buttons, openDialog } from "./dialog.js";
 import { h, morph } from "./dom.js";
+import { fileText } from "./encodings.js";
 import { complaints, openPage, pause, readUntilAnswered, refused } from "./frame.js";
 import { loading } from "./loading.js";
 import { may } from "./me.js";
@@ -168,7 +169,8 @@ async function addFile(file) {
   if (bytes[0] === 0x30 && (bytes[1] & 0xf8) === 0x80) {
     archive = { name: file.name, base64: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")) };
   } else {
-    $("pem").value = [$("pem").value, new TextDecoder().decode(bytes)].filter(Boolean).join("\n");
+    const text = await fileText(file, { fatal: false });
+    $("pem").value = [$("pem").value, text].filter(Boolean).join("\n");
   }
 }
 

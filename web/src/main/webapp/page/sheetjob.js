@@ -7,7 +7,7 @@ import { number, t } from "./text.js";
 
 /**
  * @typedef {{ phase: string, done: number, total: number }} Progress
- * @typedef {Progress & { id: string, state: string, report?: object, problem?: { translated?: object } }} Job
+ * @typedef {Progress & { id: string, state: string, report?: object, problem?: { code: string, translated?: object } }} Job
  */
 
 const UPLOAD_MILLIS = 600000;
@@ -105,6 +105,10 @@ export function runJob(service, parameters, file) {
     const { id } = await ask(query(`${service}/import-jobs`, parameters),
       { method: "POST", headers: { "Content-Type": "application/octet-stream" }, body: file }, UPLOAD_MILLIS);
     const { report, problem } = await awaitEnd(`${service}/import-jobs/${id}`);
+    if (problem?.code === "ENCODING_MISMATCH") {
+      const detail = t("sheet.other-encoding", { name: file.name, encoding: parameters.encoding || "UTF-8" });
+      throw new Refusal({ ...problem, detail, next: null });
+    }
     if (problem) {
       throw new Refusal({ ...problem, ...problem.translated });
     }

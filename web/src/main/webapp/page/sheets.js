@@ -1,6 +1,7 @@
 // Spreadsheets: first what a file would change, row by row what is wrong with it, then all of it or nothing.
 
 import { h } from "./dom.js";
+import { ENCODINGS, isEncodingMismatch, legacyEncoding } from "./encodings.js";
 import { $ } from "./form.js";
 import { list } from "./list.js";
 import { attempt, reload, small } from "./listing.js";
@@ -11,13 +12,13 @@ import { sortBy } from "./sortkey.js";
 import { table } from "./table.js";
 import { caller, minute, number, t } from "./text.js";
 
-const ENCODINGS = ["UTF-8", "UTF-16LE", "GB18030", "Big5", "EUC-KR", "Shift_JIS", "windows-1252"];
 const UNDO_MILLIS = 600000;
 
 const AUTOMATIC = { columns: ["auto"], headingRow: "" };
 
 // `mapped` is the last preview with the choice that led to it. It stays while the next is loaded, or if that is refused.
-const model = { file: null, encoding: "", choice: AUTOMATIC, mapped: null, report: null, past: [], done: false };
+// `encoding` is empty until the user chooses one, or is `offered` one for a file that is not UTF-8.
+const model = { file: null, encoding: "", offered: false, choice: AUTOMATIC, mapped: null, report: null, past: [], done: false };
 let hooks = {};
 let drawn = 0;
 let queue = Promise.resolve();
@@ -84,9 +85,10 @@ export function sheets(part, kind) {
     h("p", { class: "label" }, t(`${part}.sheet-${kind}`)),
     h("div", { class: "file" },
       h("label", {}, h("span", { class: "label" }, t("sheet.file")), h("input", { type: "file", id: "sheet-file", accept: ".csv,.txt,.tsv,.xlsx" })),
-      h("label", {}, h("span", { class: "label" }, t("sheet.encoding")), h("select", { id: "sheet-encoding" },
-        h("option", { value: "" }, t("sheet.encoding-found")),
+      model.file && h("label", {}, h("span", { class: "label" }, t("sheet.encoding")), h("select", { id: "sheet-encoding" },
         ENCODINGS.map((one) => h("option", { value: one, selected: one === model.encoding }, one))))),
+    model.offered && model.mapped && !model.done
+      && h("p", { id: "sheet-offered", class: "because", role: "status" }, t("sheet.offered", { name: model.file.name, encoding: model.encoding })),
     model.mapped && !model.done && columnChoices(hooks.part, model.mapped.report),
     model.report && isMapped(model.report) && preview(),
     progressDisplay()),
@@ -103,13 +105,20 @@ async function look(choice) {
       if (isCurrent()) {
         model.mapped = { report, choice };
       }
+    } catch (failure) {
+      if (!isEncodingMismatch(failure) || encoding !== "" || !isCurrent()) {
+        throw failure;
+      }
+      Object.assign(model, { encoding: legacyEncoding(), offered: true });
     } finally {
       if (isCurrent() && model.mapped) {
         Object.assign(model, model.mapped);
       }
     }
   });
-  if (model.mapped?.choice === model.choice) {
+  if (model.offered && encoding === "" && file === model.file && !model.mapped) {
+    await look(choice);
+  } else if (model.mapped?.choice === model.choice) {
     showChoices(model.mapped.report);
   }
 }
@@ -117,7 +126,7 @@ async function look(choice) {
 document.addEventListener("change", (event) => {
   const { id, value, dataset } = event.target;
   if (id === "sheet-file" && event.target.files.length > 0) {
-    Object.assign(model, { file: event.target.files[0], mapped: null });
+    Object.assign(model, { file: event.target.files[0], encoding: "", offered: false, mapped: null });
     look(AUTOMATIC);
   } else if (id === "sheet-encoding") {
     Object.assign(model, { encoding: $("sheet-encoding").value, mapped: null });

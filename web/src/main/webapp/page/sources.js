@@ -1,6 +1,7 @@
 // What says who people are beside the accounts here: the site's directory and a provider. A section of the page People.
 
 import { h } from "./dom.js";
+import { fileText } from "./encodings.js";
 import { ask, ways } from "./node.js";
 import { t } from "./text.js";
 
@@ -61,7 +62,7 @@ async function readFile(file) {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const isText = bytes[0] !== 0x30;
   const coded = () => btoa(String.fromCharCode(...bytes)).replace(/.{64}/g, "$&\n");
-  $("source-authority").value = isText ? new TextDecoder().decode(bytes)
+  $("source-authority").value = isText ? await fileText(file, { fatal: false })
     : `-----BEGIN CERTIFICATE-----\n${coded()}\n-----END CERTIFICATE-----\n`;
 }
 

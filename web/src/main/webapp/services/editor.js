@@ -19,15 +19,12 @@ const isFile = ({ type }) => type === "FILE" || type === "SECRET_FILE";
 const isWriteOnly = (setting) => setting.type === "SECRET" || isFile(setting);
 
 /**
- * Returns a file as the API takes it: text without a byte order mark, or else Base64.
+ * Returns a file as the API takes it: in Base64, so that the node decodes it.
  * @param {File} file
  */
 async function encode(file) {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.slice(0, 2).join()] ?? "utf-8";
-  const text = new TextDecoder(encoding).decode(bytes);
-  const binary = text.includes("\0") || text.includes("\uFFFD");
-  return binary ? `base64:${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))}` : text;
+  return `base64:${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))}`;
 }
 
 export class SettingsEditor {

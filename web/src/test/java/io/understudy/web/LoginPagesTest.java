@@ -7,7 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.ejb.aaa.RadiusFixture;
 import io.understudy.web.aaa.SampleCampus;
 import io.understudy.web.browser.Browser;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +126,55 @@ class LoginPagesTest {
             assertEquals("5000", radius.query(imported));
             browser.click("[data-sheet=undo]:enabled");
             radius.awaitValue("0", imported);
+        }
+    }
+
+    @Test
+    void aFileInALegacyEncodingIsPreviewedInThatOfTheLanguage() throws Exception {
+        String rows =
+                IntStream.range(0, 30)
+                        .mapToObj(i -> "guest" + i + ",Birch-41q\r\n")
+                        .collect(Collectors.joining());
+        byte[] saved =
+                ("name,password\r\n" + rows + "王小明,Birch-52r\r\n").getBytes(Charset.forName("GBK"));
+        String select =
+                """
+                (() => {
+                  const data = new DataTransfer();
+                  data.items.add(new File([Uint8Array.from(%s)], "guests.csv"));
+                  const field = document.getElementById("sheet-file");
+                  field.files = data.files;
+                  field.dispatchEvent(new Event("change", { bubbles: true }));
+                })()
+                """
+                        .formatted(Arrays.toString(saved));
+        String imported = "SELECT count(*) FROM radcheck WHERE username = '王小明'";
+        try (RadiusFixture radius = SampleCampus.start(data.resolve("run"));
+                OpenConsole console = OpenConsole.in(data)) {
+            Browser browser = console.browser();
+            browser.click("#users");
+            browser.tab("import");
+            browser.until("document.getElementById('sheet-file')");
+            browser.value(select);
+            browser.until("document.getElementById('sheet-values')?.innerText.includes('ÍõÐ¡Ã÷')");
+            assertTrue(text(browser, "#sheet-offered").startsWith("guests.csv is not in UTF-8."));
+            browser.look("import-encoding-en");
+            browser.choose("#sheet-encoding", "UTF-8");
+            browser.until(
+                    "document.getElementById('sheet-progress').innerText.includes('guests.csv is not in UTF-8, so nothing')");
+            assertTrue(browser.value("!document.querySelector('[data-sheet=bring]')").asBoolean());
+
+            browser.language("zh-CN");
+            browser.until("document.getElementById('sheet-file')");
+            browser.value(select);
+            browser.until("document.getElementById('sheet-values')?.innerText.includes('王小明')");
+            assertEquals(
+                    "GB18030",
+                    browser.value("document.getElementById('sheet-encoding').value").asText());
+            browser.look("import-encoding-zh-CN");
+            assertEquals("0", radius.query(imported));
+            browser.click("[data-sheet=bring]:enabled");
+            radius.awaitValue("1", imported);
         }
     }
 

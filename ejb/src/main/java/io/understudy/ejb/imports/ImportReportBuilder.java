@@ -1,5 +1,6 @@
 package io.understudy.ejb.imports;
 
+import io.understudy.part.sheet.Cells;
 import io.understudy.part.sheet.ParsedRow;
 import io.understudy.part.sheet.RowStore;
 import io.understudy.part.sheet.SheetLayout;
@@ -9,6 +10,7 @@ import io.understudy.part.view.SheetRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Counts the rows of an import, and keeps a bounded number of examples for its report. */
 final class ImportReportBuilder<R> {
@@ -18,6 +20,7 @@ final class ImportReportBuilder<R> {
     private static final int MAX_NAMES = 5;
     private static final int MAX_PREVIEW_ROWS = 20;
     private static final int MAX_GROUPS = 200;
+    private static final Pattern UNICODE = Pattern.compile("(?i)utf.*|xlsx");
 
     private final RowStore<R> store;
     private final SheetLayout layout;
@@ -25,6 +28,7 @@ final class ImportReportBuilder<R> {
     private final List<String> names = new ArrayList<>();
     private final List<SheetRow> preview = new ArrayList<>();
     private final TreeSet<String> newGroups = new TreeSet<>();
+    private int nonAsciiRows;
     private int created;
     private int changed;
     private int unchanged;
@@ -44,9 +48,19 @@ final class ImportReportBuilder<R> {
         if (names.size() < MAX_NAMES) {
             names.add(row.name());
         }
-        if (preview.size() < MAX_PREVIEW_ROWS) {
+        if (nonAsciiRows < MAX_PREVIEW_ROWS && showsLegacyEncoding(row)) {
+            preview.add(nonAsciiRows++, row.preview(store, layout.mapping().fields(), change));
+        } else if (preview.size() < MAX_PREVIEW_ROWS) {
             preview.add(row.preview(store, layout.mapping().fields(), change));
         }
+    }
+
+    /** Only such rows show whether the user has named the right encoding, so they come first. */
+    private boolean showsLegacyEncoding(ParsedRow<R> row) {
+        return !UNICODE.matcher(layout.encoding()).matches()
+                && row.entry().cells().entrySet().stream()
+                        .filter(cell -> !Cells.isSecret(cell.getKey()))
+                        .anyMatch(cell -> cell.getValue().chars().anyMatch(c -> c > 0x7f));
     }
 
     void addInvalid(List<SheetFault> ofRow) {
@@ -99,7 +113,7 @@ final class ImportReportBuilder<R> {
                 layout.headingRow().isPresent() ? layout.headingRow().getAsInt() : null,
                 layout.mapping().columns(),
                 layout.mapping().unresolved(),
-                List.copyOf(preview),
+                preview.stream().limit(MAX_PREVIEW_ROWS).toList(),
                 List.copyOf(newGroups));
     }
 }

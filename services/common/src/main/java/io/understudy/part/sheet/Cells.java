@@ -48,7 +48,7 @@ public final class Cells {
     private Cells() {}
 
     /** Returns whether the values of a field must never be shown. */
-    static boolean isSecret(String field) {
+    public static boolean isSecret(String field) {
         return SECRETS.contains(field);
     }
 

@@ -9,7 +9,17 @@ public final class Encodings {
 
     /** Windows saves supersets of the East Asian standards under the standards' names. */
     private static final Map<String, String> SUPERSETS =
-            Map.of("Big5", "x-windows-950", "EUC-KR", "x-windows-949", "Shift_JIS", "windows-31j");
+            Map.of(
+                    "GB2312",
+                    "GB18030",
+                    "GBK",
+                    "GB18030",
+                    "Big5",
+                    "x-windows-950",
+                    "EUC-KR",
+                    "x-windows-949",
+                    "Shift_JIS",
+                    "windows-31j");
 
     private Encodings() {}
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.understudy.cli.CommandGroup;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
+import io.understudy.cli.Failure;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.NodeOptions;
 import io.understudy.cli.remote.RestPath;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -179,6 +181,11 @@ final class CodeCommands extends CommandGroup {
                             descriptionKey = "licences.option.codes")
                     Path codes,
             @Option(
+                            names = "--encoding",
+                            paramLabel = "NAME",
+                            descriptionKey = "licences.option.encoding")
+                    String encoding,
+            @Option(
                             names = "--directory",
                             paramLabel = "DIR",
                             defaultValue = ".",
@@ -191,7 +198,21 @@ final class CodeCommands extends CommandGroup {
         if (codes != null) {
             request.put("spreadsheet", Base64.getEncoder().encodeToString(files.read(codes)));
         }
-        JsonNode issued = node.client(console).post(CODES + "/licences", request);
+        if (encoding != null) {
+            request.put("encoding", encoding);
+        }
+        JsonNode issued;
+        try {
+            issued = node.client(console).post(CODES + "/licences", request);
+        } catch (Failure e) {
+            throw e.getMessage().endsWith("[ENCODING_MISMATCH]")
+                    ? console.failure(
+                            ExitCode.FAILED,
+                            "licences.other-encoding",
+                            codes,
+                            Objects.requireNonNullElse(encoding, "UTF-8"))
+                    : e;
+        }
         save(node, issued, issued, directory);
         return ExitCode.DONE;
     }
