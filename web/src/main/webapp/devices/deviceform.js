@@ -2,6 +2,7 @@
 
 import { buttons, openDialog } from "../page/dialog.js";
 import { h } from "../page/dom.js";
+import { ENCODINGS } from "../page/encodings.js";
 import { field, form, query, send } from "../page/form.js";
 import { refused } from "../page/frame.js";
 import { attempt, button, choice, confirmAction, get, onButtons, reload } from "../page/listing.js";
@@ -43,13 +44,14 @@ export function openDevice(device) {
       choice("ask-group", "devices.groups", groupChoices("devices.no-group"), there.group),
       choice("ask-kind", "devices.kind", [["", t("devices.kind-found")], ...catalogue.kinds.map((one) => [one.name, one.title])], there.kind),
       field("ask-port", "devices.port", { type: "number", min: 1, max: 65535, value: there.port ?? "" }, "devices.port-hint"),
+      choice("ask-encoding", "devices.encoding", ENCODINGS.map((one) => [one, one]), device?.encoding ?? "UTF-8"),
       field("ask-note", "devices.note", { value: there.note ?? "", maxlength: 200 })),
     keyFields(there.key, "devices.key-of-group")],
   t(device ? "devices.save" : "devices.add-now"), async () => {
     const saved = await send(device ? "PUT" : "POST", `devices${device ? `/${device.id}` : ""}`, {
       address: input("ask-address").value, name: input("ask-name").value, group: input("ask-group").value, kind: input("ask-kind").value,
       port: input("ask-port").value ? Number(input("ask-port").value) : null, note: input("ask-note").value, key: readKey(),
-      editVersion: device?.editVersion,
+      encoding: input("ask-encoding").value, editVersion: device?.editVersion,
     }).finally(reload); // After an edit conflict too, so that the form reopens with the current values.
     if (!device) {
       await question(saved);

@@ -14,20 +14,22 @@ final class InventoryBulkSql {
 
     private static final String SELECT =
             """
-            SELECT id, address, port, name, kind, groupname, note, key, hostkey
+            SELECT id, address, port, name, kind, groupname, note, key, hostkey, encoding
             FROM understudy_device WHERE address = ANY (?)
             """;
 
     private static final String WRITE =
             """
-            INSERT INTO understudy_device (id, address, port, name, kind, groupname, note, key, hostkey)
+            INSERT INTO understudy_device
+                (id, address, port, name, kind, groupname, note, key, hostkey, encoding)
             SELECT coalesce(nullif(id::bigint, 0), nextval('understudy_device_id_seq')),
-                address, port::integer, name, kind, groupname, note, key, hostkey
-            FROM unnest(?, ?, ?, ?, ?, ?, ?, ?, ?)
-                AS given (id, address, port, name, kind, groupname, note, key, hostkey)
+                address, port::integer, name, kind, groupname, note, key, hostkey, encoding
+            FROM unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                AS given (id, address, port, name, kind, groupname, note, key, hostkey, encoding)
             ON CONFLICT (id) DO UPDATE SET address = excluded.address, port = excluded.port,
                 name = excluded.name, kind = excluded.kind, groupname = excluded.groupname,
-                note = excluded.note, key = excluded.key, hostkey = excluded.hostkey
+                note = excluded.note, key = excluded.key, hostkey = excluded.hostkey,
+                encoding = excluded.encoding
             """;
 
     private InventoryBulkSql() {}
@@ -47,7 +49,8 @@ final class InventoryBulkSql {
                 row.getString("groupname"),
                 row.getString("note"),
                 row.getString("key"),
-                row.getString("hostkey"));
+                row.getString("hostkey"),
+                row.getString("encoding"));
     }
 
     /** Inserts the rows without an ID, and updates the others. */
@@ -65,7 +68,8 @@ final class InventoryBulkSql {
             row.group(),
             row.note(),
             row.key(),
-            row.hostKey()
+            row.hostKey(),
+            row.encoding()
         };
     }
 

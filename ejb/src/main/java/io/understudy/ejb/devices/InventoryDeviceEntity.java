@@ -48,6 +48,7 @@ public class InventoryDeviceEntity {
     private String encryptedCredentials;
 
     private String hostKey;
+    private String encoding;
 
     @Column(name = "version", updatable = false)
     private String softwareVersion = "";
@@ -68,7 +69,16 @@ public class InventoryDeviceEntity {
 
     InventoryRow toRow() {
         return new InventoryRow(
-                id, address, port, name, kind, groupName, note, encryptedCredentials, hostKey);
+                id,
+                address,
+                port,
+                name,
+                kind,
+                groupName,
+                note,
+                encryptedCredentials,
+                hostKey,
+                encoding);
     }
 
     /** Sets the editable fields, and discards the last check if it no longer applies. */
@@ -85,6 +95,7 @@ public class InventoryDeviceEntity {
         note = row.note();
         encryptedCredentials = row.key();
         hostKey = row.hostKey();
+        encoding = row.encoding();
     }
 
     InventoryDevice toView(SealedSettings cipher, List<DeviceReach> reachability) {
@@ -100,6 +111,7 @@ public class InventoryDeviceEntity {
                 note,
                 DeviceCredentials.mask(toRow().credentials(cipher)),
                 hostKey,
+                toRow().encodingName(),
                 reachability,
                 state,
                 SealedSettings.read(lastCheck, DeviceCheck.class),

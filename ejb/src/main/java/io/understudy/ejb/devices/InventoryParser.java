@@ -5,15 +5,21 @@ import io.understudy.devices.store.SealedSettings;
 import io.understudy.devices.view.KeySettings;
 import io.understudy.ejb.devices.view.InventoryRequest;
 import io.understudy.ejb.devices.view.KnownKind;
+import io.understudy.part.sheet.Encodings;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.FieldReader;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Validates and normalises a device from a form or from a spreadsheet row. */
 final class InventoryParser {
+
+    private static final List<String> ENCODINGS =
+            List.of("UTF-8", "GB18030", "Big5", "EUC-KR", "Shift_JIS", "EUC-JP", "windows-1252");
 
     private final SealedSettings cipher;
     private final List<KnownKind> kinds;
@@ -49,7 +55,25 @@ final class InventoryParser {
                 group,
                 reader.note("note", request.note()),
                 credentials,
-                hostKey);
+                hostKey,
+                request.encoding() == null
+                        ? stored.encoding()
+                        : encoding(request.encoding(), reader));
+    }
+
+    private static String encoding(String value, FieldReader reader) {
+        String requested = text("encoding", value, reader);
+        if (requested.isEmpty()) {
+            return null;
+        }
+        Optional<Charset> charset = Encodings.named(requested);
+        for (String name : ENCODINGS) {
+            if (Encodings.named(name).equals(charset)) {
+                return name.equals(InventoryRow.DEFAULT_ENCODING) ? null : name;
+            }
+        }
+        reader.add("encoding", FieldFault.NOT_OFFERED, requested);
+        return null;
     }
 
     private static String address(String value, FieldReader reader) {

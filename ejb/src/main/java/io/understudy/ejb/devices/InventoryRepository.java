@@ -124,10 +124,19 @@ public class InventoryRepository {
     /** Writes all devices by name. A cursor sorts once, whereas pages would sort for each page. */
     public void export(SheetWriter writer) throws ServiceException {
         List<String> headings =
-                List.of("address", "name", "kind", "version", "group", "state", "note", "port");
+                List.of(
+                        "address",
+                        "name",
+                        "kind",
+                        "version",
+                        "group",
+                        "state",
+                        "note",
+                        "port",
+                        "encoding");
         String sql =
-                "SELECT address, name, kind, version, groupname, state, note, port"
-                        + " FROM understudy_device ORDER BY lower(name), id";
+                "SELECT address, name, kind, version, groupname, state, note, port,"
+                        + " coalesce(encoding, 'UTF-8') FROM understudy_device ORDER BY lower(name), id";
         writer.add(headings);
         Jdbc.run(
                 entityManager,

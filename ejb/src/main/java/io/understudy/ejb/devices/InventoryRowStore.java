@@ -46,7 +46,8 @@ final class InventoryRowStore implements RowStore<InventoryRow> {
                 "password",
                 "note",
                 "port",
-                "enablePassword");
+                "enablePassword",
+                "encoding");
     }
 
     @Override
@@ -122,6 +123,7 @@ final class InventoryRowStore implements RowStore<InventoryRow> {
                         cells.getOrDefault("note", stored.note()),
                         InventoryCells.credentials(cells, stored.credentials(cipher)),
                         null,
+                        cells.get("encoding"),
                         null);
         InventoryRow next = parser.parse(request, stored, reader);
         return new Entry<>(keyOf(cells), next.name(), next, reader.faults());
@@ -136,6 +138,7 @@ final class InventoryRowStore implements RowStore<InventoryRow> {
                 "kind", row.kind(),
                 "groups", row.group(),
                 "loginname", row.credentials(cipher).user(),
+                "encoding", row.encodingName(),
                 "note", Objects.toString(row.note(), ""));
     }
 

@@ -105,7 +105,7 @@ class DeviceJobServiceTest {
             String name = kind + "-" + i;
             inventory.create(
                     new InventoryRequest(
-                            name + ".test", null, name, kind, GROUP, null, null, "", null));
+                            name + ".test", null, name, kind, GROUP, null, null, "", null, null));
         }
     }
 

@@ -43,6 +43,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -114,7 +115,8 @@ class InventoryServiceTest {
     }
 
     private static InventoryRequest entry(String address, String group, KeySettings key) {
-        return new InventoryRequest(address, null, null, "comware-7", group, null, key, null, null);
+        return new InventoryRequest(
+                address, null, null, "comware-7", group, null, key, null, null, null);
     }
 
     private DeviceAccess access(long id) throws Exception {
@@ -205,6 +207,7 @@ class InventoryServiceTest {
                 device.group(),
                 device.note(),
                 device.key(),
+                null,
                 null,
                 device.editVersion());
     }
@@ -460,6 +463,32 @@ class InventoryServiceTest {
         assertEquals(List.of(1_001, 0, 1), List.of(report.made(), report.changed(), report.same()));
     }
 
+    @Test
+    void aDeviceKeepsItsEncodingUntilAnotherIsNamed() throws Exception {
+        importCsv("address,group,encoding\n10.80.1.1,office,gbk\n10.80.1.2,office,\n");
+        assertEquals(List.of("GB18030", "UTF-8"), encodings());
+
+        assertEquals(2, importCsv("address,note\n10.80.1.1,a\n10.80.1.2,b\n").changed());
+        SheetReport changed = importCsv("address,encoding\n10.80.1.2,MS932\n");
+        assertEquals("Shift_JIS", changed.preview().get(0).values().get("encoding"));
+        assertEquals(List.of("GB18030", "windows-31j"), encodings());
+
+        imports.undo(BuiltInService.DEVICES, changed.id());
+        assertEquals(List.of("GB18030", "UTF-8"), encodings());
+        assertEquals(
+                List.of(new SheetFault(2, "encoding", "NOT_OFFERED", "UTF-16")),
+                importCsv("address,encoding\n10.80.1.1,UTF-16\n").faults());
+    }
+
+    /** Returns the charsets in which the daemon speaks to the devices. */
+    private List<String> encodings() throws Exception {
+        return connections.read(targets::all).stream()
+                .map(target -> target.access().orElseThrow())
+                .sorted(Comparator.comparing(DeviceAccess::address))
+                .map(access -> access.charset().name())
+                .toList();
+    }
+
     private SheetReport importCsv(String text) throws Exception {
         return imports.run(
                 BuiltInService.DEVICES,
@@ -479,6 +508,7 @@ class InventoryServiceTest {
                             "",
                             "",
                             "office",
+                            null,
                             null,
                             null,
                             null,

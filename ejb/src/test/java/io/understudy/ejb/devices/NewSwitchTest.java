@@ -87,7 +87,16 @@ class NewSwitchTest {
         withoutSecrets(beans.get(DeviceGroupService.class).save("office", group));
         InventoryRequest request =
                 new InventoryRequest(
-                        "127.0.0.1", agents.port(0), null, null, "office", null, null, null, null);
+                        "127.0.0.1",
+                        agents.port(0),
+                        null,
+                        null,
+                        "office",
+                        null,
+                        null,
+                        null,
+                        null,
+                        null);
         long id = inventory.create(request).id();
         DeviceProbeResult probe = withoutSecrets(beans.get(DeviceProbeService.class).probe(id));
         assertEquals("snmp", probe.device().kind(), probe::toString);

@@ -46,7 +46,8 @@ class DeviceSshAlgorithmsTest {
                             server.getLocalPort(),
                             "",
                             key,
-                            Duration.ofMillis(TIMEOUT_MILLIS));
+                            Duration.ofMillis(TIMEOUT_MILLIS),
+                            StandardCharsets.UTF_8);
 
             assertThrows(DeviceTroubleException.class, () -> ssh.open(device));
 

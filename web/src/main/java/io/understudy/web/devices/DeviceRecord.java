@@ -14,6 +14,7 @@ record DeviceRecord(
         String way,
         String user,
         String hostKey,
+        String encoding,
         String note) {
 
     /** Returns whether a key brings a secret: dots come back for one that stays. */
@@ -41,6 +42,7 @@ record DeviceRecord(
                 one.key().way(),
                 one.key().user(),
                 one.hostKey(),
+                one.encoding(),
                 one.note());
     }
 }

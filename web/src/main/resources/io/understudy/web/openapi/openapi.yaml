@@ -12504,6 +12504,10 @@ components:
           type:
           - "string"
           - "null"
+        encoding:
+          type:
+          - "string"
+          - "null"
         reach:
           type:
           - "array"
@@ -12575,6 +12579,10 @@ components:
           - type: "null"
           - $ref: "#/components/schemas/KeySettings"
         hostKey:
+          type:
+          - "string"
+          - "null"
+        encoding:
           type:
           - "string"
           - "null"

@@ -13,6 +13,7 @@ import java.util.List;
  * @param says the description that the device reported
  * @param key masked credentials; with an empty {@code way}, those of the group apply
  * @param hostKey the accepted SSH fingerprint, or empty
+ * @param encoding of the text that the device prints
  * @param state {@code ONE_SERVER}, {@code DIFFERS}, {@code TROUBLE}, {@code AS_WANTED} or {@code
  *     UNCHECKED}
  * @param check the result of the last check, or null
@@ -30,6 +31,7 @@ public record InventoryDevice(
         String note,
         KeySettings key,
         String hostKey,
+        String encoding,
         List<DeviceReach> reach,
         String state,
         DeviceCheck check,

@@ -12,6 +12,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param group empty for none
  * @param key null keeps the credentials; a new device then uses its group's
  * @param hostKey the SSH fingerprint to accept; null keeps the current one
+ * @param encoding of the text that the device prints; null keeps it, empty is UTF-8
  * @param editVersion the value that was read; null skips the check for edit conflicts
  */
 @Schema(name = "InventoryEntry")
@@ -24,4 +25,8 @@ public record InventoryRequest(
         String note,
         KeySettings key,
         String hostKey,
+        @Schema(
+                        description =
+                                "UTF-8 (the default), GB18030, Big5, EUC-KR, Shift_JIS, EUC-JP or windows-1252; left out: unchanged")
+                String encoding,
         String editVersion) {}

@@ -65,7 +65,8 @@ public final class DeviceProbe implements ControlRoutes {
                         access.port(),
                         access.kind(),
                         access.key(),
-                        TIMEOUT.dividedBy(2));
+                        TIMEOUT.dividedBy(2),
+                        access.charset());
         try {
             return finder.find(withShortTimeout).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {

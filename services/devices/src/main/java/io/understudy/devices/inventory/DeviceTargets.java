@@ -6,6 +6,7 @@ import io.understudy.devices.push.FoundDevice;
 import io.understudy.devices.store.SealedSettings;
 import io.understudy.devices.view.DeviceTrouble;
 import io.understudy.devices.view.KeySettings;
+import io.understudy.part.sheet.Encodings;
 import io.understudy.part.store.BoundSql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -85,8 +86,8 @@ public final class DeviceTargets {
         List<Target> targets = new ArrayList<>();
         try (PreparedStatement select =
                 connection.prepareStatement(
-                        "SELECT id, address, port, name, kind, groupname, key, hostkey"
-                                + " FROM understudy_device"
+                        "SELECT id, address, port, name, kind, groupname, key, hostkey,"
+                                + " coalesce(encoding, 'UTF-8') FROM understudy_device"
                                 + which)) {
             if (ids != null) {
                 select.setArray(1, connection.createArrayOf("bigint", ids.toArray()));
@@ -122,7 +123,8 @@ public final class DeviceTargets {
                         port == 0 ? usual(key, kind) : port,
                         kind,
                         usable.get(),
-                        DeviceAccess.USUAL_SILENCE));
+                        DeviceAccess.USUAL_SILENCE,
+                        Encodings.named(found.getString(9)).orElseThrow()));
     }
 
     /** The key says how a device is spoken to, also where it was found in another way before. */

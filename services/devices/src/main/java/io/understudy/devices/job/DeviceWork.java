@@ -166,7 +166,8 @@ public final class DeviceWork implements Closeable {
                                             access.port(),
                                             found.kind(),
                                             access.key(),
-                                            access.silence()),
+                                            access.silence(),
+                                            access.charset()),
                                     null);
                         });
     }

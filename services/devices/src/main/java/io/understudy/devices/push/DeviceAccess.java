@@ -2,6 +2,7 @@ package io.understudy.devices.push;
 
 import io.understudy.devices.intent.SafeWords;
 import io.understudy.part.view.SheetFault;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +19,16 @@ import java.util.regex.Pattern;
  * @param key what proves to the device that it may be changed
  * @param silence how long the device may say nothing before it counts as hanging. Stacks of
  *     switches need minutes for some commands.
+ * @param charset of the text that the device prints and is sent over SSH
  */
 public record DeviceAccess(
-        String name, String address, int port, String kind, DeviceKey key, Duration silence) {
+        String name,
+        String address,
+        int port,
+        String kind,
+        DeviceKey key,
+        Duration silence,
+        Charset charset) {
 
     /** Enough for most devices. */
     public static final Duration USUAL_SILENCE = Duration.ofSeconds(20);
@@ -36,7 +44,7 @@ public record DeviceAccess(
 
     /** Returns the same device at another address. */
     public DeviceAccess at(String other) {
-        return new DeviceAccess(name, other, port, kind, key, silence);
+        return new DeviceAccess(name, other, port, kind, key, silence, charset);
     }
 
     /** Returns whether a text can be an IPv4 address or a host name. */

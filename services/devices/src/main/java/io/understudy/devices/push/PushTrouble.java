@@ -50,6 +50,8 @@ public record PushTrouble(Cause cause, Map<String, String> values, String words)
         QUESTION,
         /** An answer that makes no sense, or is too long: {@code command}, {@code why}. */
         BAD_ANSWER,
+        /** The device prints text in another encoding than is set for it. */
+        OTHER_ENCODING,
         /** The device said ok and did not do it: {@code what}. */
         NOT_DONE,
         /** No test login arrived at a server: {@code server}. */

@@ -4,7 +4,6 @@ import io.understudy.devices.intent.HiddenWord;
 import io.understudy.devices.push.DeviceAccess;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -78,7 +77,7 @@ public final class DeviceShell implements AutoCloseable {
         this.manner = manner;
         troubles = new ShellTroubles(device, secrets, manner.hidden());
         this.endNanos = endNanos;
-        output = new ShellOutput();
+        output = new ShellOutput(device.charset());
     }
 
     /**
@@ -145,7 +144,7 @@ public final class DeviceShell implements AutoCloseable {
 
     /** Answers the last line of the login dialogue, with an empty line if it asks nothing known. */
     private void answerAtLogin() throws DeviceTroubleException {
-        String line = lastWords();
+        String line = requireDecoded(lastWords());
         String text = output.end(END);
         if (CommonQuestions.forcesPasswordChange(line)) {
             throw troubles.passwordExpired(line);
@@ -222,7 +221,7 @@ public final class DeviceShell implements AutoCloseable {
     /**
      * Runs a command and returns what it prints.
      *
-     * @throws DeviceTroubleException also if the device refuses it
+     * @throws DeviceTroubleException also if the device refuses it, or answers in another encoding
      */
     public String run(String command) throws DeviceTroubleException {
         // A refusal is short; what a long answer has further down is not said about the command.
@@ -237,6 +236,7 @@ public final class DeviceShell implements AutoCloseable {
 
     private String requireAccepted(String command, String answer, int lines)
             throws DeviceTroubleException {
+        requireDecoded(answer);
         for (String line : answer.lines().limit(lines).toList()) {
             if (matches(manner.denials(), line)) {
                 throw troubles.notAllowed(command, line);
@@ -244,6 +244,14 @@ public final class DeviceShell implements AutoCloseable {
             if (matches(manner.refusals(), line)) {
                 throw troubles.refused(command, answer);
             }
+        }
+        return answer;
+    }
+
+    /** Returns the last answer if it is in the device's encoding, and so may be used and stored. */
+    public String requireDecoded(String answer) throws DeviceTroubleException {
+        if (output.isGarbled(answer)) {
+            throw ShellTroubles.otherEncoding(device);
         }
         return answer;
     }
@@ -342,11 +350,19 @@ public final class DeviceShell implements AutoCloseable {
 
     private void type(String keys) throws DeviceTroubleException {
         try {
-            input.write(keys.getBytes(StandardCharsets.UTF_8));
+            input.write(encode(device, keys));
             input.flush();
         } catch (IOException e) {
             throw troubles.cut();
         }
+    }
+
+    /** Refuses what the encoding lacks: it would be sent as a question mark. */
+    static byte[] encode(DeviceAccess device, String text) throws DeviceTroubleException {
+        if (!device.charset().newEncoder().canEncode(text)) {
+            throw ShellTroubles.otherEncoding(device);
+        }
+        return text.getBytes(device.charset());
     }
 
     /** Waits for the end of an answer, and turns pages and answers questions on the way. */

@@ -5,7 +5,6 @@ import io.understudy.devices.push.PushTrouble.Cause;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 import javax.xml.XMLConstants;
@@ -37,7 +36,7 @@ public final class NetconfSession implements AutoCloseable {
     private final DeviceAccess device;
     private final ClientSession session;
     private final ChannelSubsystem channel;
-    private final ShellOutput output = new ShellOutput();
+    private final ShellOutput output;
     private final Set<String> capabilities = new HashSet<>();
     private final long endNanos;
     private OutputStream input;
@@ -49,6 +48,7 @@ public final class NetconfSession implements AutoCloseable {
         this.session = session;
         this.channel = channel;
         this.endNanos = endNanos;
+        output = new ShellOutput(device.charset());
     }
 
     /**
@@ -195,7 +195,7 @@ public final class NetconfSession implements AutoCloseable {
 
     private void write(String text) throws DeviceTroubleException {
         try {
-            input.write(text.getBytes(StandardCharsets.UTF_8));
+            input.write(DeviceShell.encode(device, text));
             input.flush();
         } catch (IOException e) {
             throw silent("closed");
@@ -218,6 +218,9 @@ public final class NetconfSession implements AutoCloseable {
             seen = output.length();
         }
         String text = output.text().strip();
+        if (output.isGarbled(text)) {
+            throw ShellTroubles.otherEncoding(device);
+        }
         output.clear();
         return parse(what, text.substring(0, text.length() - END.length()));
     }

@@ -1,10 +1,8 @@
 package io.understudy.devices.speak;
 
+import io.understudy.text.TextDecoder;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
@@ -26,10 +24,15 @@ final class ShellOutput extends OutputStream {
 
     private static final Pattern LEFT = Pattern.compile("\\x1b\\[(\\d{1,3})D");
 
+    private final Charset charset;
     private byte[] bytes = new byte[FIRST_BYTES];
     private int length;
     private boolean full;
     private boolean ended;
+
+    ShellOutput(Charset charset) {
+        this.charset = charset;
+    }
 
     @Override
     public synchronized void write(int one) {
@@ -90,17 +93,14 @@ final class ShellOutput extends OutputStream {
         return length > than;
     }
 
-    /**
-     * Returns the text as it stands on a screen. Each line is read as UTF-8 if it is that, else as
-     * GB18030: devices store the bytes that were typed, so one configuration may have both.
-     */
+    /** Returns the text as it stands on a screen, with {@code U+FFFD} for invalid bytes. */
     synchronized String text() {
-        return clean(decodeLines(0));
+        return clean(decode(0));
     }
 
     /** Returns the last characters only, for a look at what the shell waits for. */
     synchronized String end(int most) {
-        return clean(decodeLines(Math.max(0, length - most)));
+        return clean(decode(Math.max(0, length - most)));
     }
 
     /** Returns the last characters, but none from before a position. */
@@ -108,28 +108,14 @@ final class ShellOutput extends OutputStream {
         return end(Math.min(most, length - position));
     }
 
-    private String decodeLines(int from) {
-        StringBuilder text = new StringBuilder(length - from);
-        int start = from;
-        boolean ascii = true;
-        for (int i = from; i < length; i++) {
-            ascii &= bytes[i] >= 0;
-            if (bytes[i] == '\n' || i == length - 1) {
-                byte[] line = Arrays.copyOfRange(bytes, start, i + 1);
-                text.append(ascii ? new String(line, StandardCharsets.US_ASCII) : decode(line));
-                start = i + 1;
-                ascii = true;
-            }
-        }
-        return text.toString();
+    /** Returns whether a part of the text has a character that stands for invalid bytes. */
+    synchronized boolean isGarbled(String part) {
+        return part.indexOf('\uFFFD') >= 0
+                && TextDecoder.strict(Arrays.copyOf(bytes, length), charset).isEmpty();
     }
 
-    private static String decode(byte[] all) {
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(all)).toString();
-        } catch (CharacterCodingException notUnicode) {
-            return new String(all, Charset.forName("GB18030"));
-        }
+    private String decode(int from) {
+        return new String(bytes, from, length - from, charset);
     }
 
     private static String clean(String text) {

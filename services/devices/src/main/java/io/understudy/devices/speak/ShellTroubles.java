@@ -25,6 +25,14 @@ record ShellTroubles(DeviceAccess device, List<HiddenWord> secrets, List<Pattern
         return DeviceTroubleException.shorten(shown);
     }
 
+    static DeviceTroubleException otherEncoding(DeviceAccess device) {
+        return DeviceTroubleException.of(
+                Cause.OTHER_ENCODING,
+                device.name()
+                        + " uses text that is not in the encoding set for it: edit the device and"
+                        + " choose its encoding, such as GB18030 for GBK");
+    }
+
     DeviceTroubleException noShell(String why) {
         return DeviceTroubleException.of(
                 Cause.NO_RIGHT,

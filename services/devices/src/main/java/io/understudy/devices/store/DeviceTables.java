@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 public final class DeviceTables {
 
     private static final Schema SCHEMA =
-            new Schema(DeviceTables.class, "understudy_device_schema", 1);
+            new Schema(DeviceTables.class, "understudy_device_schema", 1)
+                    .extendedBy("device_encoding");
 
     private DeviceTables() {}
 

@@ -70,7 +70,7 @@ final class FirstVisit {
                             .map(DeviceTemplate::versionCommand)
                             .distinct()
                             .toList()) {
-                String answer = shell.ask(command);
+                String answer = shell.requireDecoded(shell.ask(command));
                 for (DeviceTemplate template : templates.all()) {
                     Optional<String> version = template.versionIn(answer);
                     if (version.isPresent()) {

@@ -17,6 +17,7 @@ import io.understudy.devices.push.PushOutcome;
 import io.understudy.devices.push.PushOutcome.End;
 import io.understudy.devices.push.PushTrouble.Cause;
 import io.understudy.testsupport.FreePorts;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +84,8 @@ class AgentPushTest {
                         wrong.port(),
                         wrong.kind(),
                         wrong.key(),
-                        Duration.ofSeconds(2));
+                        Duration.ofSeconds(2),
+                        StandardCharsets.UTF_8);
         FoundDevice found = get(visits.find(hasty));
         assertEquals(Cause.NOT_REACHED, found.trouble().orElseThrow().cause());
     }

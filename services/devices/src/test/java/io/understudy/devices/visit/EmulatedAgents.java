@@ -11,6 +11,7 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -265,7 +266,8 @@ public final class EmulatedAgents implements AutoCloseable {
                 port(number),
                 DeviceAccess.SNMP,
                 NetSnmp.community("wr1te"),
-                Duration.ofSeconds(20));
+                Duration.ofSeconds(20),
+                StandardCharsets.UTF_8);
     }
 
     private void answer() {

@@ -165,7 +165,8 @@ abstract class EmulatedShell implements AutoCloseable {
                         new HiddenWord("En4ble-Pass"),
                         hostKey,
                         oldAlgorithms),
-                silence);
+                silence,
+                charset);
     }
 
     @Override

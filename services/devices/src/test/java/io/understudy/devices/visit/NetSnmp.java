@@ -5,6 +5,7 @@ import io.understudy.devices.push.DeviceAccess;
 import io.understudy.devices.push.DeviceKey;
 import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,7 +133,13 @@ final class NetSnmp {
 
     DeviceAccess access(DeviceKey key) {
         return new DeviceAccess(
-                "core-1", "localhost", port, DeviceAccess.SNMP, key, Duration.ofSeconds(20));
+                "core-1",
+                "localhost",
+                port,
+                DeviceAccess.SNMP,
+                key,
+                Duration.ofSeconds(20),
+                StandardCharsets.UTF_8);
     }
 
     static DeviceKey community(String name) {

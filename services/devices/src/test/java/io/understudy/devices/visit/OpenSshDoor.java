@@ -5,6 +5,7 @@ import io.understudy.devices.push.DeviceAccess;
 import io.understudy.devices.push.DeviceKey;
 import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +86,8 @@ final class OpenSshDoor implements AutoCloseable {
                         HiddenWord.NONE,
                         hostKey,
                         false),
-                Duration.ofSeconds(20));
+                Duration.ofSeconds(20),
+                StandardCharsets.UTF_8);
     }
 
     @Override

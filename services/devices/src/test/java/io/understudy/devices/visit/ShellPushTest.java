@@ -23,6 +23,7 @@ import io.understudy.devices.push.PushWatch;
 import io.understudy.devices.template.DeviceTemplates;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pushes to emulators of Comware and IOS, with the habits that real ones are known for. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -349,6 +352,30 @@ class ShellPushTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"floor-1, 三楼交换机", "办公楼-接入1, uplink"})
+    void aDeviceInAnotherEncodingIsNeitherComparedNorChanged(String name, String description)
+            throws Exception {
+        try (EmulatedComware device = new EmulatedComware(name)) {
+            device.configuration
+                    .in("interface GigabitEthernet1/0/1")
+                    .add("description " + description);
+            device.start();
+            DeviceAccess inUtf8 = device.access("comware-7");
+            device.charset = Charset.forName("GBK");
+            String before = device.configuration.text();
+
+            DeviceComparison found = get(visits.compare(inUtf8, both()));
+            PushOutcome outcome = get(visits.push(inUtf8, both(), new KeptWatch()));
+
+            assertEquals(Cause.OTHER_ENCODING, found.trouble().orElseThrow().cause());
+            assertEquals(List.of(), found.differences());
+            assertEquals(Cause.OTHER_ENCODING, outcome.trouble().orElseThrow().cause());
+            assertFalse(device.heard.contains("system-view"), device.heard::toString);
+            assertEquals(before, device.configuration.text());
+        }
+    }
+
     @Test
     void pagesOfADeviceThatCannotStopThemAreTurned() throws Exception {
         try (EmulatedComware device = comware()) {
@@ -538,7 +565,13 @@ class ShellPushTest {
                     intent.faults().stream().map(fault -> fault.field()).toList());
             DeviceAccess nowhere =
                     new DeviceAccess(
-                            "floor-1", "127.0.0.1", 1, "comware-7", null, Duration.ofSeconds(1));
+                            "floor-1",
+                            "127.0.0.1",
+                            1,
+                            "comware-7",
+                            null,
+                            Duration.ofSeconds(1),
+                            StandardCharsets.UTF_8);
             assertThrows(
                     Exception.class,
                     () -> visits.push(nowhere, intent, new KeptWatch()).get(1, TimeUnit.SECONDS));
