@@ -124,7 +124,6 @@ class MembersPagesTest {
                 "alpha",
                 "alpha",
                 1,
-                false,
                 null,
                 "ACTIVE",
                 null,

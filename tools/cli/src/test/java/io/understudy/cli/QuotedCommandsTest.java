@@ -119,7 +119,7 @@ class QuotedCommandsTest {
                             return directory
                                             .getFileName()
                                             .toString()
-                                            .matches("target|test|legacy|node_modules")
+                                            .matches("target|test|node_modules")
                                     ? FileVisitResult.SKIP_SUBTREE
                                     : FileVisitResult.CONTINUE;
                         }

@@ -10019,8 +10019,6 @@ components:
         epoch:
           type: "integer"
           format: "int64"
-        provisional:
-          type: "boolean"
         leaseLeftMillis:
           type:
           - "integer"
@@ -10142,7 +10140,6 @@ components:
             $ref: "#/components/schemas/DirectoryView"
       required:
       - "epoch"
-      - "provisional"
       - "parked"
       - "promotable"
       - "copies"

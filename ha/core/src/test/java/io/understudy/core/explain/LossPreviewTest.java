@@ -55,7 +55,6 @@ class LossPreviewTest {
                 active,
                 active,
                 2,
-                false,
                 null,
                 null,
                 "NORMAL",

@@ -455,7 +455,6 @@ final class Seen {
                         active,
                         active,
                         2,
-                        false,
                         null,
                         null,
                         reason != null ? reason : "beta".equals(active) ? "PEER_DOWN" : "NORMAL",

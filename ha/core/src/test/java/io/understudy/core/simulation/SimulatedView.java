@@ -79,7 +79,6 @@ final class SimulatedView {
                         active,
                         active,
                         0,
-                        false,
                         null,
                         null,
                         "PEER_DOWN",

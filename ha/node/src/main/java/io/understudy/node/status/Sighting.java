@@ -183,7 +183,6 @@ final class Sighting {
                 holder.map(NodeName::value).orElse(null),
                 active.map(NodeName::value).orElse(null),
                 known.epoch().value(),
-                false,
                 own.filter(Situation::held)
                         .map(s -> (s.validUntil().nanos() - nanos) / 1_000_000)
                         .orElse(null),
