@@ -106,6 +106,13 @@ class EnableIT {
 
         assertFalse(Files.readString(file(active, "radius.properties")).contains("dictionar"));
         assertLogin();
+
+        // The standby has the broken settings on its disk when it takes over.
+        cluster.killNodes(List.of(active));
+        assertLogin();
+        cluster.killNodes(Layout.NODES.stream().filter(node -> !node.equals(active)).toList());
+        start(Layout.NODES);
+        assertLogin();
         done(SETTINGS + "--unset radius.dictionary-directory --set radius.realms=example.org");
         assertTrue(Files.readString(file(active, "radius.properties")).contains("example.org"));
     }
