@@ -231,6 +231,7 @@
             <configuration>
               <includes>
                 <include>io/understudy/web/browser/**</include>
+                <include>io/understudy/web/plain/**</include>
               </includes>
             </configuration>
           </execution>
@@ -266,6 +267,15 @@
                   </fileMappers>
                 </artifactItem>
               </artifactItems>
+            </configuration>
+          </execution>
+          <!-- The system tests take the plain node's libraries from it. -->
+          <execution>
+            <id>class-path-of-tests</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <outputFile>${project.build.directory}/classpath</outputFile>
             </configuration>
           </execution>
           <execution>

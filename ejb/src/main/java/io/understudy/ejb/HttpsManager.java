@@ -49,7 +49,7 @@ public class HttpsManager implements ConsoleHttps {
         if (node.node().plainHttp() == PlainHttp.LOOPBACK) {
             onlyWayFromAfar = OptionalInt.of(node.node().httpsPort());
         }
-        Optional<HttpsListener> listener = MicroListener.find();
+        Optional<HttpsListener> listener = listener();
         if (listener.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -59,6 +59,11 @@ public class HttpsManager implements ConsoleHttps {
         HttpsSupervisor made = new HttpsSupervisor(node, listener.get(), jobs);
         made.start();
         keeper = made;
+    }
+
+    /** Returns the app server's listener; empty if Understudy cannot control it. */
+    protected Optional<HttpsListener> listener() {
+        return MicroListener.find();
     }
 
     /** Ends what looks after certificates. */

@@ -5,33 +5,26 @@ import io.understudy.cluster.tls.CertificateWriter;
 import io.understudy.core.node.NodeName;
 import io.understudy.ejb.grid.GridStatus;
 import io.understudy.ejb.management.BeanContainer;
-import io.understudy.ejb.management.ClassPathScanner;
 import io.understudy.ejb.management.ServiceRegistry;
 import io.understudy.node.face.Node;
 import io.understudy.node.task.ClusterJobs;
-import io.understudy.web.audit.AuditFilter;
 import io.understudy.web.audit.OperationMonitor;
 import io.understudy.web.backup.FakeClusterBackups;
 import io.understudy.web.copy.FakeCopyControl;
 import io.understudy.web.event.EventStream;
 import io.understudy.web.event.EventWaiters;
 import io.understudy.web.https.FakeCertificates;
-import io.understudy.web.json.BodyLimit;
-import io.understudy.web.json.JsonBody;
 import io.understudy.web.manual.ManualServlet;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.node.RememberingNode;
 import io.understudy.web.node.Subsystems;
 import io.understudy.web.notice.FakeNotices;
-import io.understudy.web.part.NulCharacterFilter;
-import io.understudy.web.problem.ProblemMapper;
-import io.understudy.web.security.AccessFilter;
+import io.understudy.web.plain.RestApplication;
 import io.understudy.web.security.AccessGate;
 import io.understudy.web.security.AdminToken;
 import io.understudy.web.security.FailedAttempts;
 import io.understudy.web.security.SecurityHeaders;
 import io.understudy.web.services.FakeServices;
-import io.understudy.web.text.TextCompression;
 import jakarta.enterprise.inject.Instance;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,20 +55,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.glassfish.grizzly.http.server.HttpServer;
 import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.http.server.StaticHttpHandler;
-import org.glassfish.grizzly.servlet.ServletRegistration;
 import org.glassfish.grizzly.servlet.WebappContext;
 import org.glassfish.grizzly.ssl.SSLEngineConfigurator;
 import org.glassfish.jersey.internal.inject.AbstractBinder;
 import org.glassfish.jersey.server.ResourceConfig;
-import org.glassfish.jersey.servlet.ServletContainer;
 
 /** The resources and providers of this module on a bare HTTP server, with a fake node behind. */
 final class RestServer implements AutoCloseable {
 
     static final String TOKEN = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
-
-    private static final List<Class<?>> RESOURCES =
-            ClassPathScanner.find("io/understudy/web/\\w+/\\w+Resource.class");
 
     final RememberingNode node = new RememberingNode();
     final FakeCopyControl copies = new FakeCopyControl();
@@ -111,16 +99,10 @@ final class RestServer implements AutoCloseable {
         secure.setSSLEngineConfig(
                 new SSLEngineConfigurator(identity).setClientMode(false).setNeedClientAuth(false));
         http.addListener(secure);
-        ServletRegistration servlet =
-                context.addServlet("rest", new ServletContainer(configuration(tokenFile)));
-        servlet.addMapping("/api/v1/*");
-        servlet.setAsyncSupported(true);
-        ServletRegistration stream =
-                context.addServlet(
-                        "events", new EventStream(new FixedSource(node), gate(tokenFile), waiters));
-        stream.addMapping(EventStream.PATH);
-        stream.setAsyncSupported(true);
-        context.addServlet("manual", new ManualServlet()).addMapping("/manual/*");
+        RestApplication.addResources(context, configuration(tokenFile));
+        RestApplication.addServlet(
+                context, new EventStream(new FixedSource(node), gate(tokenFile), waiters));
+        RestApplication.addServlet(context, new ManualServlet());
         context.addFilter("headers", new SecurityHeaders())
                 .addMappingForUrlPatterns(null, "/manual/*");
         context.deploy(http);
@@ -139,17 +121,7 @@ final class RestServer implements AutoCloseable {
     }
 
     private ResourceConfig configuration(Path tokenFile) {
-        ResourceConfig config =
-                new ResourceConfig(
-                        NulCharacterFilter.class,
-                        JsonBody.class,
-                        BodyLimit.class,
-                        TextCompression.class,
-                        ProblemMapper.class,
-                        AccessFilter.class,
-                        AuditFilter.class);
-        RESOURCES.forEach(config::register);
-        config.addProperties(new Api().getProperties());
+        ResourceConfig config = RestApplication.configuration();
         return config.register(
                 new AbstractBinder() {
                     @Override

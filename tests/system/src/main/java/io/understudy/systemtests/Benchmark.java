@@ -82,7 +82,7 @@ public final class Benchmark {
     private void once(Fault fault, int number) throws IOException {
         try {
             if (cluster == null) {
-                cluster = Cluster.started();
+                cluster = Cluster.started(NodeServer.PAYARA);
             }
             cluster.awaitNormal();
             long tenure = tenure();

@@ -50,32 +50,43 @@ public final class Cluster implements AutoCloseable {
     private Cluster(
             Layout layout,
             BuiltDistribution distribution,
+            NodeServer server,
             Optional<ServerSocket> claim,
             Optional<Path> payara,
-            Function<String, Place> places) {
+            Function<String, Place> places)
+            throws IOException {
         this.places = places;
         this.layout = layout;
         this.distribution = distribution;
         this.claim = claim;
         for (String name : Layout.MEMBERS) {
-            members.put(name, new Member(name, layout, distribution, payara, places.apply(name)));
+            BuiltDistribution own =
+                    name.equals(Layout.WITNESS) ? distribution : server.in(distribution);
+            members.put(name, new Member(name, layout, own, payara, places.apply(name)));
         }
         for (String name : Layout.NODES) {
             nodes.put(name, new NodeApi(layout.url(name), layout.token(name)));
         }
     }
 
-    /** Makes a cluster's files; nothing runs yet. */
+    /** Makes the files of a cluster with plain nodes; nothing runs yet. */
     public static Cluster make() throws IOException {
-        return make(Optional.empty(), name -> Place.HERE);
+        return make(NodeServer.PLAIN);
+    }
+
+    /** Makes a cluster's files; nothing runs yet. */
+    public static Cluster make(NodeServer server) throws IOException {
+        return makeAt(server, name -> Place.HERE);
     }
 
     /** As {@link #make()}, with members that run at {@code places}, on this host's network. */
-    public static Cluster makeAt(Function<String, Place> places) throws IOException {
-        return make(Optional.empty(), places);
+    public static Cluster makeAt(NodeServer server, Function<String, Place> places)
+            throws IOException {
+        return make(server, Optional.empty(), places);
     }
 
-    private static Cluster make(Optional<Path> payara, Function<String, Place> places)
+    private static Cluster make(
+            NodeServer server, Optional<Path> payara, Function<String, Place> places)
             throws IOException {
         BuiltDistribution built = BuiltDistribution.find();
         BuiltDistribution distribution = payara.isPresent() ? built.onJava17() : built;
@@ -84,12 +95,17 @@ public final class Cluster implements AutoCloseable {
         String host = claim.getInetAddress().getHostAddress();
         Layout layout = new Layout(directory, host.substring(0, host.lastIndexOf('.')));
         layout.write(distribution);
-        return new Cluster(layout, distribution, Optional.of(claim), payara, places);
+        return new Cluster(layout, distribution, server, Optional.of(claim), payara, places);
     }
 
     /** Makes a cluster, starts all three, makes the group, and waits until both are Normal. */
     public static Cluster started() throws IOException {
-        return started(make());
+        return started(NodeServer.PLAIN);
+    }
+
+    /** As {@link #started()}, on this server. */
+    public static Cluster started(NodeServer server) throws IOException {
+        return started(make(server));
     }
 
     /**
@@ -100,7 +116,8 @@ public final class Cluster implements AutoCloseable {
      * @param group the group file; {@code null}: the usual one
      * @param places where each member runs
      */
-    public static Cluster startedAt(Layout layout, String group, Function<String, Place> places)
+    public static Cluster startedAt(
+            NodeServer server, Layout layout, String group, Function<String, Place> places)
             throws IOException {
         BuiltDistribution distribution = BuiltDistribution.find();
         layout.write(distribution);
@@ -108,12 +125,13 @@ public final class Cluster implements AutoCloseable {
             Files.writeString(layout.groupFile(), group);
         }
         return started(
-                new Cluster(layout, distribution, Optional.empty(), Optional.empty(), places));
+                new Cluster(
+                        layout, distribution, server, Optional.empty(), Optional.empty(), places));
     }
 
     /** As {@link #started()}, with both nodes on the Payara Server that {@code payara} holds. */
     public static Cluster startedOn(Path payara) throws IOException {
-        return started(make(Optional.of(payara), name -> Place.HERE));
+        return started(make(NodeServer.PAYARA, Optional.of(payara), name -> Place.HERE));
     }
 
     private static Cluster started(Cluster cluster) throws IOException {
@@ -445,7 +463,17 @@ public final class Cluster implements AutoCloseable {
                                                     + instance(v).map(Object::toString).orElse(""))
                             .orElseGet(() -> "does not answer: " + nodes.get(node).lastFailure()));
         }
+        NodeServer.unsupportedUse(layout.directory()).ifPresent(use -> text.append("\n  " + use));
         return text + "\n  files in " + layout.directory();
+    }
+
+    /** Fails if a node was asked for something that only Payara has. */
+    public void requireSupportedUse() {
+        NodeServer.unsupportedUse(layout.directory())
+                .ifPresent(
+                        use -> {
+                            throw new AssertionError(use);
+                        });
     }
 
     /** Copies what tells of a failure under target/, without databases and secrets. */
@@ -487,6 +515,7 @@ public final class Cluster implements AutoCloseable {
         stopped.stream().filter(Host::isAlive).forEach(pid -> Host.signal("CONT", pid));
         end(Layout.NODES, problems);
         end(List.of(Layout.WITNESS), problems);
+        NodeServer.unsupportedUse(layout.directory()).ifPresent(problems::add);
         Map<Long, String> left = Host.processesOf(layout.directory());
         if (!left.isEmpty()) {
             problems.add("processes were left: " + left);

@@ -66,7 +66,7 @@ public final class DiskBenchmark {
             System.err.println(obstacle);
             System.exit(2);
         }
-        Cluster cluster = Cluster.make();
+        Cluster cluster = Cluster.make(NodeServer.PAYARA);
         Map<String, LoopDisk> disks = new LinkedHashMap<>();
         boolean good = false;
         try {

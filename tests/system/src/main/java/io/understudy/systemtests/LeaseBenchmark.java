@@ -66,7 +66,7 @@ public final class LeaseBenchmark {
     private boolean run(List<Duration> leases, Duration time, int busy) throws IOException {
         try {
             for (Duration lease : leases) {
-                Holding holding = new Holding(lease, Cluster.make());
+                Holding holding = new Holding(lease, Cluster.make(NodeServer.PAYARA));
                 holdings.add(holding);
                 holding.start();
                 out.printf("lease %d ms: %s%n", lease.toMillis(), holding.cluster.layout());

@@ -35,7 +35,7 @@ public final class ScaleBenchmark {
         this.instances = instances;
         this.idleSeconds = idleSeconds;
         this.runs = runs;
-        this.cluster = Cluster.make();
+        this.cluster = Cluster.make(NodeServer.PAYARA);
         this.crowd = new ManyInstances(instances, cluster.layout().directory().resolve("marks"));
         Files.writeString(cluster.layout().groupFile(), crowd.yaml());
     }

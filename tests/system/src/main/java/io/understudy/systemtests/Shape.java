@@ -109,9 +109,11 @@ public final class Shape implements AutoCloseable {
             List<String> arguments =
                     List.of(command, "--config", nodeFile(name).toString(), "--of-demo");
             try {
+                BuiltDistribution runs =
+                        command.equals("node") ? NodeServer.PAYARA.in(distribution) : distribution;
                 launchers.put(
                         name,
-                        Member.foreground(distribution, arguments)
+                        Member.foreground(runs, arguments)
                                 .redirectOutput(
                                         ProcessBuilder.Redirect.appendTo(
                                                 directory.resolve(name + ".log").toFile()))
@@ -261,6 +263,7 @@ public final class Shape implements AutoCloseable {
                 }
             }
         }
+        NodeServer.unsupportedUse(directory).ifPresent(problems::add);
         Map<Long, String> left = Host.processesOf(directory);
         if (!left.isEmpty()) {
             problems.add("processes were left: " + left);

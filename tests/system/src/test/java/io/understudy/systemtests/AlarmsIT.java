@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Tag("full")
 @Order(7)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 class AlarmsIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

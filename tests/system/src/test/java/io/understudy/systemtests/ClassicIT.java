@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("slow")
 @Order(10)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 class ClassicIT {
 
     /** For stopping here and starting there, on a host that is shared. */

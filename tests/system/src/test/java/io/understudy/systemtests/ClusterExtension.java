@@ -1,6 +1,7 @@
 package io.understudy.systemtests;
 
 import java.io.IOException;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -15,8 +16,9 @@ import org.opentest4j.TestAbortedException;
  * Gives tests one running cluster, shared by all classes. After a failure its logs are kept under
  * target/cluster-logs and the next test gets a new one, so that one failure does not cause others.
  */
-final class ClusterExtension
-        implements ExecutionCondition,
+class ClusterExtension
+        implements AfterEachCallback,
+                ExecutionCondition,
                 ParameterResolver,
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler {
@@ -26,11 +28,27 @@ final class ClusterExtension
     /** The cluster that is shared; JUnit closes it at the end of all classes. */
     static final class Shared implements AutoCloseable {
 
+        private NodeServer server = NodeServer.PLAIN;
         private Cluster cluster;
+
+        /** Changes to Payara at most once, and then stays with it. */
+        synchronized Shared on(NodeServer wanted) {
+            if (!server.satisfies(wanted)) {
+                server = wanted;
+                close();
+            }
+            return this;
+        }
+
+        synchronized void requireSupportedUse() {
+            if (cluster != null) {
+                cluster.requireSupportedUse();
+            }
+        }
 
         synchronized Cluster get() throws IOException {
             if (cluster == null) {
-                cluster = Cluster.started();
+                cluster = Cluster.started(server);
             }
             return cluster;
         }
@@ -58,10 +76,23 @@ final class ClusterExtension
         }
     }
 
-    private static Shared shared(ExtensionContext context) {
+    /** For classes that need the app server. The runner gives them JVMs of their own. */
+    static final class OnPayara extends ClusterExtension {
+        @Override
+        NodeServer server() {
+            return NodeServer.PAYARA;
+        }
+    }
+
+    NodeServer server() {
+        return NodeServer.PLAIN;
+    }
+
+    private Shared shared(ExtensionContext context) {
         return context.getRoot()
                 .getStore(OURS)
-                .getOrComputeIfAbsent("shared", key -> new Shared(), Shared.class);
+                .getOrComputeIfAbsent("shared", key -> new Shared(), Shared.class)
+                .on(server());
     }
 
     /** Not when the cluster is asked for: JUnit takes an abortion there for an error. */
@@ -88,6 +119,16 @@ final class ClusterExtension
             return shared.get();
         } catch (IOException e) {
             throw new IllegalStateException("no cluster: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        try {
+            shared(context).requireSupportedUse();
+        } catch (AssertionError e) {
+            shared(context).abandon(context.getDisplayName(), e);
+            throw e;
         }
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Cold standby on the shared cluster, with H2 because it needs no installed server. */
 @Tag("system")
 @Order(4)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 @Tag("full")
 class ColdCopyIT {
 

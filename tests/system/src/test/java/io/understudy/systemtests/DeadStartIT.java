@@ -34,7 +34,7 @@ class DeadStartIT {
     @BeforeEach
     void make() throws IOException {
         Assumptions.assumeTrue(Host.obstacle().isEmpty(), Host.obstacle());
-        cluster = Cluster.make();
+        cluster = Cluster.make(NodeServer.PAYARA);
     }
 
     @AfterEach

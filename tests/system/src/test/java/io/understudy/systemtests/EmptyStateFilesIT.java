@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class EmptyStateFilesIT {
     @Test
     void theNodeStartsAndServesEveryRowAfterItsReadmission() throws IOException {
-        try (Cluster cluster = Cluster.started();
+        try (Cluster cluster = Cluster.started(NodeServer.PAYARA);
                 Load load = cluster.load()) {
             cluster.killNodes(List.of(Layout.BETA));
             Path data = cluster.layout().data(Layout.BETA);

@@ -150,7 +150,7 @@ class EnableIT {
     }
 
     private void onCluster(Scenario scenario) throws Exception {
-        cluster = Cluster.make();
+        cluster = Cluster.make(NodeServer.PAYARA);
         try {
             scenario.run();
         } catch (Exception | AssertionError e) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The database that the nodes replicate is copied too, for another day. */
 @Tag("system")
 @Order(4)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 @Tag("full")
 class KeptCopiesIT {
 

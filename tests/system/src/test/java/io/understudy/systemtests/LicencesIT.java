@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Order(10)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 @Tag("full")
 class LicencesIT {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 class LossIT {
 
     @Test

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 @Tag("campaign")
 @Order(12)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 class ManagementLoadIT {
 
     private static final int USERS = 200_000;

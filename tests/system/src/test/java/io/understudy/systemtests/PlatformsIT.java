@@ -44,7 +44,7 @@ class PlatformsIT {
     @ValueSource(ints = {6, 7})
     void aPairServesCopiesAndFailsOverWithoutItsDataGrid(int payara) throws Exception {
         Place place = byScript(jdk(payara).home(), install(payara));
-        Cluster cluster = Cluster.makeAt(name -> place);
+        Cluster cluster = Cluster.makeAt(NodeServer.PAYARA, name -> place);
         try {
             Layout layout = cluster.layout();
             int https = withHttps(layout);

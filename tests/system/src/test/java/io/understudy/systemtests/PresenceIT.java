@@ -63,7 +63,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @Order(10)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 @Tag("full")
 class PresenceIT {
 

@@ -34,7 +34,7 @@ class RefusalIT {
     @BeforeEach
     void make() throws IOException {
         Assumptions.assumeTrue(Host.obstacle().isEmpty(), Host.obstacle());
-        fresh = Cluster.make();
+        fresh = Cluster.make(NodeServer.PAYARA);
     }
 
     @AfterEach
@@ -78,7 +78,7 @@ class RefusalIT {
     }
 
     @Test
-    @ExtendWith(ClusterExtension.class)
+    @ExtendWith(ClusterExtension.OnPayara.class)
     void aWrongKeyOfAGroupFile(Cluster running) throws IOException {
         String before = running.status(Layout.ALPHA).orElseThrow().configuration();
         Layout layout = running.layout();

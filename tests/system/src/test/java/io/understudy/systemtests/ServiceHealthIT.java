@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @Tag("full")
 @Order(11)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 class ServiceHealthIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(120);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** RADIUS and the licence server on the shared cluster, across a failover. */
 @Tag("system")
 @Order(11)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 class ServicesIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -40,7 +40,7 @@ class SystemdIT {
     @BeforeAll
     static void start() throws IOException {
         Assumptions.assumeTrue(SystemdHost.obstacle().isEmpty(), SystemdHost.obstacle());
-        cluster = Cluster.make();
+        cluster = Cluster.make(NodeServer.PAYARA);
         cluster.distribution().markBuilt();
         try {
             cluster.member(Layout.WITNESS).start();

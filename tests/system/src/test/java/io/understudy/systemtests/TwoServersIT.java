@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("system")
 @Order(13)
-@ExtendWith(ClusterExtension.class)
+@ExtendWith(ClusterExtension.OnPayara.class)
 class TwoServersIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

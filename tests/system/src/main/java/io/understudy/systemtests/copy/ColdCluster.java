@@ -4,6 +4,7 @@ import io.understudy.core.view.CopyRunView;
 import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Layout;
+import io.understudy.systemtests.NodeServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -40,7 +41,7 @@ public final class ColdCluster implements AutoCloseable {
         EngineHost host = new EngineHost();
         ColdCluster made;
         try {
-            made = new ColdCluster(host, Cluster.makeAt(host::place));
+            made = new ColdCluster(host, Cluster.makeAt(NodeServer.PAYARA, host::place));
         } catch (IOException | RuntimeException e) {
             host.close();
             throw e;

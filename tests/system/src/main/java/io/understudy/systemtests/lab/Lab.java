@@ -5,6 +5,7 @@ import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.ClusterFiles;
 import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Layout;
+import io.understudy.systemtests.NodeServer;
 import io.understudy.systemtests.Place;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,21 +126,22 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Makes a lab, starts the cluster and waits until both nodes are Normal. */
-    public static Lab started() throws IOException {
-        return started(Optional.empty(), "fast");
+    public static Lab started(NodeServer server) throws IOException {
+        return started(server, Optional.empty(), "fast");
     }
 
     /** Starts two servers with a gateway, and with neither a witness nor a direct link. */
-    public static Lab startedPair(LabArbiter arbiter) throws IOException {
-        return started(Optional.of(arbiter), "fast");
+    public static Lab startedPair(NodeServer server, LabArbiter arbiter) throws IOException {
+        return started(server, Optional.of(arbiter), "fast");
     }
 
     /** Starts a cluster with a witness, or with this arbiter, and with these timers. */
-    public static Lab started(Optional<LabArbiter> arbiter, String timers) throws IOException {
+    public static Lab started(NodeServer server, Optional<LabArbiter> arbiter, String timers)
+            throws IOException {
         Lab lab = make(arbiter);
         lab.timers = timers;
         try {
-            lab.start();
+            lab.start(server);
             return lab;
         } catch (IOException | RuntimeException | AssertionError e) {
             lab.end(e);
@@ -147,12 +149,13 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    private void start() throws IOException {
+    private void start(NodeServer server) throws IOException {
         Doorman.moveInto(directory);
         cluster =
                 asClient(
                         () ->
                                 Cluster.startedAt(
+                                        server,
                                         layout,
                                         group("delay: 5s, restarts: 3"),
                                         host -> wires.host(host).withControlGroup()));

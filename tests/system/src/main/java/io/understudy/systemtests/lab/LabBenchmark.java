@@ -1,6 +1,7 @@
 package io.understudy.systemtests.lab;
 
 import io.understudy.systemtests.Host;
+import io.understudy.systemtests.NodeServer;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.LocalTime;
@@ -98,7 +99,11 @@ public final class LabBenchmark {
     private void once(LabFault fault, int number) throws IOException {
         try {
             if (lab == null) {
-                lab = Lab.started(Optional.of(LabArbiter.GATEWAY).filter(arbiter -> pair), timers);
+                lab =
+                        Lab.started(
+                                NodeServer.PAYARA,
+                                Optional.of(LabArbiter.GATEWAY).filter(arbiter -> pair),
+                                timers);
             }
             String load = Host.load();
             LabTrial trial = LabTrial.of(fault, lab, inFull);

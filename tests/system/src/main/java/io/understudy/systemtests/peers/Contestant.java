@@ -1,5 +1,6 @@
 package io.understudy.systemtests.peers;
 
+import io.understudy.systemtests.NodeServer;
 import io.understudy.systemtests.lab.Lab;
 import io.understudy.systemtests.lab.LabTrial;
 import io.understudy.systemtests.lab.Wires;
@@ -31,7 +32,7 @@ interface Contestant extends AutoCloseable {
         @Override
         public PeerTrial strike(PeerFault fault, boolean inFull) throws IOException {
             if (lab.isEmpty()) {
-                lab = Optional.of(Lab.started(Optional.empty(), timers));
+                lab = Optional.of(Lab.started(NodeServer.PAYARA, Optional.empty(), timers));
             }
             return PeerTrial.of(fault, LabTrial.of(fault.ours(), lab.get(), inFull));
         }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @Tag("slow")
 @Order(21)
-@ExtendWith(LabExtension.class)
+@ExtendWith(LabExtension.OnPayara.class)
 class ChatIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(120);

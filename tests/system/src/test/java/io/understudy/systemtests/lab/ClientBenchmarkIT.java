@@ -7,6 +7,7 @@ import io.understudy.presence.bench.ChatSite;
 import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Load;
+import io.understudy.systemtests.NodeServer;
 import io.understudy.systemtests.PartServices;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +33,7 @@ class ClientBenchmarkIT {
 
     @Test
     void everyClientWorksAgainAfterAPowerLossAndASwitchover() throws IOException {
-        try (LabPair.Shared shared = new LabPair.Shared()) {
+        try (LabPair.Shared shared = new LabPair.Shared(NodeServer.PAYARA)) {
             shared.run(LabArbiter.GATEWAY, "client-benchmark", this::measure);
         }
         System.out.println(

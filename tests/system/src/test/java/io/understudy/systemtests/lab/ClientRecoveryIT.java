@@ -10,6 +10,7 @@ import io.understudy.os.io.ResourceStack;
 import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Load;
+import io.understudy.systemtests.NodeServer;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Order(19)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClientRecoveryIT {
-    private static final LabPair.Shared PAIR = new LabPair.Shared();
+    private static final LabPair.Shared PAIR = new LabPair.Shared(NodeServer.PAYARA);
     private static final String FIREWALL =
             "nft 'add table inet site; add chain inet site in { type filter hook input priority 0; }; add rule inet site in meta l4proto tcp ct state invalid drop'";
 

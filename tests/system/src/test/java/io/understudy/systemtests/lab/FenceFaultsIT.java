@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.NodeServer;
 import org.junit.jupiter.api.Order;
 
 /** The faults of two servers with a fence agent. */
@@ -7,6 +8,6 @@ import org.junit.jupiter.api.Order;
 class FenceFaultsIT extends PairFaults {
 
     FenceFaultsIT() {
-        super(LabArbiter.FENCE);
+        super(LabArbiter.FENCE, NodeServer.PAYARA);
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.NodeServer;
 import org.junit.jupiter.api.Order;
 
 /** The faults of two servers with the gateway. */
@@ -7,6 +8,6 @@ import org.junit.jupiter.api.Order;
 class GatewayFaultsIT extends PairFaults {
 
     GatewayFaultsIT() {
-        super(LabArbiter.GATEWAY);
+        super(LabArbiter.GATEWAY, NodeServer.PLAIN);
     }
 }

@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.NodeServer;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GatewayPairIT {
 
-    private static final LabPair.Shared PAIR = new LabPair.Shared();
+    private static final LabPair.Shared PAIR = new LabPair.Shared(NodeServer.PAYARA);
 
     @AfterAll
     static void close() {

@@ -1,6 +1,8 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.NodeServer;
 import java.io.IOException;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -17,8 +19,9 @@ import org.opentest4j.TestAbortedException;
  * target/cluster-logs and the next test gets a new one. Where no lab can be made, tests are skipped
  * with the reason.
  */
-final class LabExtension
-        implements ExecutionCondition,
+class LabExtension
+        implements AfterEachCallback,
+                ExecutionCondition,
                 ParameterResolver,
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler {
@@ -31,11 +34,27 @@ final class LabExtension
     /** The lab that is shared; JUnit closes it at the end of all classes at the latest. */
     static final class Shared implements AutoCloseable {
 
+        private NodeServer server = NodeServer.PLAIN;
         private Lab lab;
+
+        /** Changes to Payara at most once, and then stays with it. */
+        synchronized Shared on(NodeServer wanted) {
+            if (!server.satisfies(wanted)) {
+                server = wanted;
+                close();
+            }
+            return this;
+        }
+
+        synchronized void requireSupportedUse() {
+            if (lab != null) {
+                lab.cluster().requireSupportedUse();
+            }
+        }
 
         synchronized Lab get() throws IOException {
             if (lab == null) {
-                lab = Lab.started();
+                lab = Lab.started(server);
             }
             return lab;
         }
@@ -58,10 +77,23 @@ final class LabExtension
         }
     }
 
-    private static Shared shared(ExtensionContext context) {
+    /** For classes that need the app server. The runner gives them JVMs of their own. */
+    static final class OnPayara extends LabExtension {
+        @Override
+        NodeServer server() {
+            return NodeServer.PAYARA;
+        }
+    }
+
+    NodeServer server() {
+        return NodeServer.PLAIN;
+    }
+
+    private Shared shared(ExtensionContext context) {
         return context.getRoot()
                 .getStore(OURS)
-                .getOrComputeIfAbsent("shared", key -> new Shared(), Shared.class);
+                .getOrComputeIfAbsent("shared", key -> new Shared(), Shared.class)
+                .on(server());
     }
 
     /** Not when the lab is asked for: JUnit takes an abortion there for an error. */
@@ -88,6 +120,16 @@ final class LabExtension
             return shared.get();
         } catch (IOException e) {
             throw new IllegalStateException("no lab: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        try {
+            shared(context).requireSupportedUse();
+        } catch (AssertionError e) {
+            shared(context).abandon("lab-" + context.getDisplayName(), e);
+            throw e;
         }
     }
 

@@ -12,6 +12,7 @@ import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Command;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.NodeApi;
+import io.understudy.systemtests.NodeServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,14 +37,23 @@ record LabPair(Lab lab, LabArbiter arbiter) {
 
     /** Keeps a pair running from test to test, and replaces it after a failure. */
     static final class Shared implements AutoCloseable {
+        private final NodeServer server;
         private LabPair pair;
+
+        Shared() {
+            this(NodeServer.PLAIN);
+        }
+
+        Shared(NodeServer server) {
+            this.server = server;
+        }
 
         void run(LabArbiter arbiter, String name, Scenario scenario) throws IOException {
             if (pair == null || pair.arbiter() != arbiter) {
                 close();
                 String obstacle = Lab.obstacle();
                 Assumptions.assumeTrue(obstacle.isEmpty(), obstacle);
-                pair = new LabPair(Lab.startedPair(arbiter), arbiter);
+                pair = new LabPair(Lab.startedPair(server, arbiter), arbiter);
             }
             try {
                 pair.lab()

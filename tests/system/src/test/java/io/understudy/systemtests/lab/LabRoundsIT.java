@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 @Tag("campaign")
 @Order(21)
-@ExtendWith(LabExtension.class)
+@ExtendWith(LabExtension.OnPayara.class)
 class LabRoundsIT {
 
     private static final int ROUNDS = Integer.getInteger("understudy.rounds", 50);

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 @Order(21)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(LabExtension.class)
+@ExtendWith(LabExtension.OnPayara.class)
 class LoginsIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.NodeServer;
 import org.junit.jupiter.api.Order;
 
 /** The faults of two servers with no automatic arbiter. */
@@ -7,6 +8,6 @@ import org.junit.jupiter.api.Order;
 class OperatorFaultsIT extends PairFaults {
 
     OperatorFaultsIT() {
-        super(LabArbiter.OPERATOR);
+        super(LabArbiter.OPERATOR, NodeServer.PAYARA);
     }
 }

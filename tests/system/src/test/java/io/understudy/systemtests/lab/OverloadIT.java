@@ -10,6 +10,7 @@ import io.understudy.systemtests.Cluster;
 import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Load;
+import io.understudy.systemtests.NodeServer;
 import io.understudy.testsupport.Timing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Order(19)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OverloadIT {
-    private static final LabPair.Shared PAIR = new LabPair.Shared();
+    private static final LabPair.Shared PAIR = new LabPair.Shared(NodeServer.PAYARA);
     private static final String BUSY = "while :; do :; done";
 
     /** Takes about 0.1 s of CPU time, as a request to a large application does. */

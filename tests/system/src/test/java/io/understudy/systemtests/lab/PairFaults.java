@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.NodeServer;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,10 +22,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class PairFaults {
 
-    private final LabPair.Shared pair = new LabPair.Shared();
+    private final LabPair.Shared pair;
     private final LabArbiter arbiter;
 
-    PairFaults(LabArbiter arbiter) {
+    PairFaults(LabArbiter arbiter, NodeServer server) {
+        this.pair = new LabPair.Shared(server);
         this.arbiter = arbiter;
     }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("slow")
 @Order(21)
-@ExtendWith(LabExtension.class)
+@ExtendWith(LabExtension.OnPayara.class)
 class ProductsIT {
 
     private static final JsonMapper JSON = new JsonMapper();

@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.NodeServer;
 import org.junit.jupiter.api.Order;
 
 /** The faults of two servers with a file share. */
@@ -7,6 +8,6 @@ import org.junit.jupiter.api.Order;
 class ShareFaultsIT extends PairFaults {
 
     ShareFaultsIT() {
-        super(LabArbiter.SHARE);
+        super(LabArbiter.SHARE, NodeServer.PAYARA);
     }
 }
