@@ -111,7 +111,7 @@ class ServicePagesTest {
         assertEquals(
                 Map.of(
                         "radius.auth-port", "1645",
-                        "directory.authority-file", "CA",
+                        "directory.authority-file", "base64://5DAEEA",
                         "directory.password-file", "kept"),
                 services.stored());
     }

@@ -190,6 +190,19 @@ class CommandsTest {
     }
 
     @Test
+    void redeemSendsTheEncodingAndNamesAFileThatIsNotInIt() throws IOException {
+        node.answers(
+                "POST /api/v1/licences/codes/licences", 400, "{\"code\":\"ENCODING_MISMATCH\"}");
+        String file = Files.writeString(directory.resolve("codes.csv"), "code").toString();
+        assertEquals(
+                ExitCode.FAILED,
+                terminal.run("licences", "codes", "redeem", file, file, "--encoding", "Big5"));
+        assertTrue(node.calls().get(0).contains("\"encoding\" : \"Big5\""), node.calls()::toString);
+        assertTrue(terminal.err().contains(file + " is not in Big5"), terminal.err());
+        assertTrue(terminal.err().contains("--encoding"), terminal.err());
+    }
+
+    @Test
     void anActionIsFollowedToItsEnd() {
         node.answers(SWITCH, 202, RUNNING)
                 .answers("GET /api/v1/operations/7", 200, RUNNING)
