@@ -155,7 +155,17 @@ class LicencePagesTest {
 
             browser.click("[data-what=redeem]");
             chooseFile(browser, "ask-file", hostFile);
-            chooseFile(browser, "ask-sheet", "code\n" + codes.get(2));
+            browser.value(
+                    """
+                    (() => {
+                      const data = new DataTransfer();
+                      data.items.add(new File(["code,note\\n%s,caf", new Uint8Array([0xe9])], "codes.csv"));
+                      document.getElementById("ask-sheet").files = data.files;
+                    })()
+                    """
+                            .formatted(codes.get(2)));
+            browser.click("#ask button.main");
+            shows(browser, "codes.csv is not in UTF-8");
             browser.value(
                     "document.getElementById('ask-codes').value = '%s'".formatted(codes.get(0)));
             browser.click("#ask button.main");
