@@ -110,7 +110,7 @@ public final class Shape implements AutoCloseable {
                     List.of(command, "--config", nodeFile(name).toString(), "--of-demo");
             try {
                 BuiltDistribution runs =
-                        command.equals("node") ? NodeServer.PAYARA.in(distribution) : distribution;
+                        command.equals("node") ? NodeServer.PLAIN.in(distribution) : distribution;
                 launchers.put(
                         name,
                         Member.foreground(runs, arguments)

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Order(5)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(ClusterExtension.OnPayara.class)
+@ExtendWith(ClusterExtension.class)
 @Tag("full")
 class DisasterIT {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Tag("full")
 @Order(3)
-@ExtendWith(ClusterExtension.OnPayara.class)
+@ExtendWith(ClusterExtension.class)
 class LeaseLossIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(120);

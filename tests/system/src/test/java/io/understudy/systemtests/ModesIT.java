@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Order(9)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(ClusterExtension.OnPayara.class)
+@ExtendWith(ClusterExtension.class)
 @Tag("full")
 @Tag("slow")
 class ModesIT {

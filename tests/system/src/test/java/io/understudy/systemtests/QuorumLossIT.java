@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** With {@code on-quorum-loss: continue} two of three voters are lost, one after the other. */
 @Tag("system")
 @Order(6)
-@ExtendWith(ClusterExtension.OnPayara.class)
+@ExtendWith(ClusterExtension.class)
 @Tag("full")
 class QuorumLossIT {
 
