@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("system")
 @Order(20)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(LabExtension.OnPayara.class)
+@ExtendWith(LabExtension.class)
 @Tag("full")
 class LabIT {
 

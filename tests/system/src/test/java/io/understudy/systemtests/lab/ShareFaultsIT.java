@@ -8,6 +8,6 @@ import org.junit.jupiter.api.Order;
 class ShareFaultsIT extends PairFaults {
 
     ShareFaultsIT() {
-        super(LabArbiter.SHARE, NodeServer.PAYARA);
+        super(LabArbiter.SHARE, NodeServer.PLAIN);
     }
 }
