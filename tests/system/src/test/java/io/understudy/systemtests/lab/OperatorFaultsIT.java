@@ -8,6 +8,6 @@ import org.junit.jupiter.api.Order;
 class OperatorFaultsIT extends PairFaults {
 
     OperatorFaultsIT() {
-        super(LabArbiter.OPERATOR, NodeServer.PAYARA);
+        super(LabArbiter.OPERATOR, NodeServer.PLAIN);
     }
 }
