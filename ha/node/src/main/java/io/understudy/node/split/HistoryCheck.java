@@ -33,7 +33,6 @@ import java.util.function.LongSupplier;
  */
 public final class HistoryCheck implements SplitListener {
 
-    private static final System.Logger LOG = System.getLogger(HistoryCheck.class.getName());
     private static final PeerEndpoint<Positions, Positions> POSITIONS =
             PeerEndpoint.nodeCall("/history/positions", Positions.class, Positions.class);
     private static final PeerEndpoint<Positions, Result> COMPARE =
