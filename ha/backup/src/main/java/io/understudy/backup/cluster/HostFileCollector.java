@@ -74,7 +74,8 @@ final class HostFileCollector {
     BackupManifest.Host collect(Path nodeFile, Path secretFile) {
         addIfPresent(data.resolve("token"));
         addIfPresent(data.resolve("access").resolve("own"));
-        Map<String, String> properties = NodeFile.toProperties(node.node());
+        Map<String, String> properties =
+                NodeFile.toProperties(node.node().asWrittenFor(node.node().name()));
         Optional.ofNullable(properties.get("cluster.fence-options-file"))
                 .ifPresent(options -> add(nodeFile.resolveSibling(options)));
         node.groups().stream()

@@ -29,18 +29,6 @@ public record OpenSeat(String name, String role, String address, Map<String, Str
         nodeFile = Map.copyOf(nodeFile);
     }
 
-    /** While a witness is added or removed, the configuration in force is no valid node file. */
-    private static NodeConfiguration asWritten(NodeConfiguration self, Member seat) {
-        if (self.arbiter().isEmpty()) {
-            return self;
-        }
-        List<Member> voters =
-                self.members().stream()
-                        .filter(m -> m.equals(seat) || self.voters().contains(m.name()))
-                        .toList();
-        return self.withMembers(voters, voters, self.arbiter().filter(any -> voters.size() == 2));
-    }
-
     /** Returns the seats of all other members of {@code self}'s cluster. */
     public static List<OpenSeat> besides(NodeConfiguration self) {
         return self.members().stream()
@@ -59,7 +47,7 @@ public record OpenSeat(String name, String role, String address, Map<String, Str
                         ? Role.WITNESS
                         : self.role() == Role.PRIMARY ? Role.SECONDARY : Role.PRIMARY;
         Map<String, String> file =
-                new LinkedHashMap<>(NodeFile.toProperties(asWritten(self, member)));
+                new LinkedHashMap<>(NodeFile.toProperties(self.asWrittenFor(member.name())));
         file.keySet().removeAll(OF_ONE_HOST);
         file.put("node.name", member.name().value());
         file.put("node.role", role.name().toLowerCase(Locale.ROOT));

@@ -84,6 +84,21 @@ public record NodeConfiguration(
                 handsOverOnShutdown);
     }
 
+    /**
+     * Returns what a member's node file can say. While a witness is added or removed, the
+     * configuration in force has both it and an arbiter, which no node file may have.
+     */
+    public NodeConfiguration asWrittenFor(NodeName member) {
+        if (arbiter.isEmpty()) {
+            return this;
+        }
+        List<Member> voting =
+                members.stream()
+                        .filter(m -> m.name().equals(member) || voters.contains(m.name()))
+                        .toList();
+        return withMembers(voting, voting, arbiter.filter(any -> voting.size() == 2));
+    }
+
     /** Returns the other node of a pair that has an arbiter. */
     public Member otherVoter() {
         return members.stream().filter(m -> !m.name().equals(name)).findFirst().orElseThrow();
