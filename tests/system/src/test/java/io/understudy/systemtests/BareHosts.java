@@ -307,21 +307,12 @@ final class BareHosts implements AutoCloseable {
 
     /** Returns the steps that set up two nodes and a witness. */
     String guide() throws IOException {
-        return guide(checkout);
-    }
-
-    /** Returns those steps in any release's checkout. */
-    static String guide(Path checkout) throws IOException {
-        if (!hasFolders(checkout)) {
-            return page(checkout, CLUSTER_PAGE);
-        }
-        String witness = section(checkout, CLUSTER_PAGE, "With a witness");
-        String common = section(checkout, CLUSTER_PAGE, "Without a witness");
-        // The manual of 1.0.0 repeats steps 1 and 2.
-        return (witness.contains("**1.") ? "" : common.substring(0, common.indexOf("**3.")))
+        String witness = section(CLUSTER_PAGE, "With a witness");
+        String common = section(CLUSTER_PAGE, "Without a witness");
+        return common.substring(0, common.indexOf("**3."))
                 + witness
-                + section(checkout, CLUSTER_PAGE, "Apply a group")
-                + section(checkout, CLUSTER_PAGE, "Test a switchover");
+                + section(CLUSTER_PAGE, "Apply a group")
+                + section(CLUSTER_PAGE, "Test a switchover");
     }
 
     /** Returns the steps that set up two servers without a witness. */
@@ -331,31 +322,20 @@ final class BareHosts implements AutoCloseable {
                 + section(CLUSTER_PAGE, "Test a failover");
     }
 
-    private static boolean hasFolders(Path checkout) {
-        return Files.isDirectory(checkout.resolve("docs/install"));
-    }
-
     /** Returns a page of the manual. */
     String page(String name) throws IOException {
         return page(checkout, name);
     }
 
-    /** Returns a page of the manual in any release's checkout. Before 1.0 it had no folders. */
+    /** Returns a page of the manual in any release's checkout. */
     static String page(Path checkout, String name) throws IOException {
-        String former = name.equals(CLUSTER_PAGE) ? "set-up.md" : "install.md";
-        return Files.readString(
-                checkout.resolve("docs").resolve(hasFolders(checkout) ? name : former));
+        return Files.readString(checkout.resolve("docs").resolve(name));
     }
 
     /** Returns a section of a page, from its heading to the next one of that level. */
     String section(String page, String heading) throws IOException {
-        return section(checkout, page, heading);
-    }
-
-    /** Returns a section of the manual in any release's checkout. */
-    static String section(Path checkout, String page, String heading) throws IOException {
         return Pattern.compile("(?s)\n## " + Pattern.quote(heading) + "\n.*?(?=\n## |\\z)")
-                .matcher(page(checkout, page))
+                .matcher(page(page))
                 .results()
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " has no section " + heading))

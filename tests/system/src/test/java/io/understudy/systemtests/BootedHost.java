@@ -138,13 +138,18 @@ final class BootedHost implements Closeable {
         return data;
     }
 
-    /** Boots, and returns once the network is up. The checkout is readable at its own path. */
+    /**
+     * Boots, and returns once the network is up. The checkout is readable at its own path, and all
+     * hosts share {@code /srv/share}.
+     */
     void powerOn() throws IOException {
+        Path share = Files.createDirectories(directory.resolveSibling("srv-share"));
         List<String> options =
                 List.of(
                         "--directory=" + root(),
                         "--network-namespace-path=" + lab.resetNetwork(name),
                         "--bind=" + data.where() + ":/var/lib/understudy",
+                        "--bind=" + share + ":/srv/share",
                         "--bind-ro=" + BuiltPackages.checkout());
         running = Optional.of(SystemdHost.boot(name, directory, options));
         Await.until(

@@ -38,13 +38,6 @@ final class BuiltPackages {
         return Files.readAllLines(entry.resolve("list")).stream().map(Path::of).toList();
     }
 
-    /** Returns the .deb files of a released commit, with the version that they had. */
-    static List<Path> debsOf(BuiltDistribution released, String commit)
-            throws IOException, InterruptedException {
-        String time = succeed("git", "log", "-1", "--format=%ct", commit).strip();
-        return build(released, Map.of("SOURCE_DATE_EPOCH", time), "deb", "amd64");
-    }
-
     /** Returns the files for the arguments of {@code bin/package}; the witness's come last. */
     static List<Path> build(Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
@@ -53,7 +46,8 @@ final class BuiltPackages {
         return build(BuiltDistribution.find(), environment, arguments);
     }
 
-    private static List<Path> build(
+    /** Does the same in the checkout of any distribution. */
+    static List<Path> build(
             BuiltDistribution distribution, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         distribution.markBuilt();

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,18 +29,18 @@ final class GuidePair implements AutoCloseable {
         this.hosts = hosts;
     }
 
-    /** Installs the release in {@code checkout} by that release's own guide. */
-    static GuidePair install(BareHosts hosts, Path checkout) throws IOException {
+    /** Installs two nodes and a witness by the guide. */
+    static GuidePair install(BareHosts hosts) throws IOException {
         GuidePair pair = new GuidePair(hosts);
         try {
-            String guide = BareHosts.guide(checkout);
+            String guide = hosts.guide();
             BareHosts.follow(
                     guide.substring(0, guide.indexOf("**5. ")),
                     (host, lines) ->
                             pair.typeSetup(
                                     host,
                                     host.equals(BareHosts.CLIENT)
-                                            ? "cd " + checkout + "\n" + lines
+                                            ? "cd " + BuiltPackages.checkout() + "\n" + lines
                                             : lines));
             pair.awaitSetup();
             return pair;

@@ -1,5 +1,7 @@
 package io.understudy.systemtests;
 
+import static io.understudy.systemtests.Layout.ALPHA;
+import static io.understudy.systemtests.Layout.BETA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,6 +35,37 @@ class PackageFormatsIT {
                 > /etc/systemd/system/understudy-witness.service
             mkdir -p /var/lib/understudy
             touch /var/lib/understudy/data
+            """;
+
+    private static final String INSTALL = "apt install -y /tmp/understudy_*.deb";
+
+    private static final String UNPACK =
+            """
+            tar -xzf %s -C /opt
+            ln -sf /opt/understudy/bin/understudy /usr/local/bin/understudy
+            """;
+
+    private static final String RADIUS_FROM_THE_ARCHIVE =
+            """
+            cd /etc/understudy
+            echo data.directory=/var/lib/understudy-radius > radius.properties
+            scp -p radius.properties root@10.77.0.2:/etc/understudy/
+            cat > campus.yaml <<'END'
+            group: campus
+            nodes: [alpha, beta]
+            instances:
+              - name: radius
+                addresses: ["10.77.0.100/24"]
+                services:
+                  - name: radius
+                    kind: process
+                    runs: both
+                    start: ["/opt/understudy/bin/understudy", "radius", "--config",
+                            "/etc/understudy/radius.properties"]
+                databases:
+                  - { name: radius, engine: postgresql, protection: synchronous }
+            END
+            understudy config apply -f campus.yaml
             """;
 
     @Test
@@ -101,6 +134,54 @@ class PackageFormatsIT {
         assertTrue(refusal.contains("understudy-witness, which cannot run a node"), refusal);
     }
 
+    /** alpha has the package from the start, and beta gets it while it runs from the archive. */
+    @Test
+    @Tag("slow")
+    void theDebTakesOverARunningArchiveAndItsPurgeKeepsTheData() throws Exception {
+        assumeTrue(BareHosts.obstacle().isEmpty(), () -> BareHosts.obstacle().orElse(""));
+        Path archive = BuiltPackages.build(Map.of(), "tar", "amd64").get(0);
+        try (GuidePair pair = GuidePair.on(BareHosts.makeTwoServers())) {
+            BareHosts hosts = pair.hosts();
+            for (String node : Layout.NODES) {
+                hosts.download(node, BuiltPackages.debs());
+            }
+            hosts.type(ALPHA, INSTALL);
+            hosts.type(BETA, UNPACK.formatted(archive));
+            pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
+            pair.typeSetup(BETA, "understudy join CODE");
+            pair.awaitSetup();
+            hosts.type(ALPHA, RADIUS_FROM_THE_ARCHIVE);
+            pair.awaitRedundancy();
+            pair.awaitService("aaa/users");
+
+            String launcher = hosts.at(BETA).property("understudy-node", "MainPID");
+            hosts.type(BETA, INSTALL);
+            assertEquals(launcher, hosts.at(BETA).property("understudy-node", "MainPID"));
+            hosts.type(BETA, "systemctl stop understudy-node; rm -r /opt/understudy");
+            hosts.type(BETA, "systemctl start --no-block understudy-node");
+
+            assertEquals(ALPHA, pair.awaitRedundancy());
+            pair.awaitOutput(BETA, "ps -eww -o args", "/var/cache/understudy/.* radius --config");
+            assertEquals(
+                    "/usr/lib/systemd/system/understudy-node.service",
+                    hosts.type(
+                            BETA,
+                            "readlink -e /etc/systemd/system/*.wants/understudy-node.service"));
+            assertEquals("", hosts.type(BETA, "dpkg --verify understudy"));
+
+            hosts.type(ALPHA, "apt purge -y understudy");
+            pair.awaitOutput(BETA, "understudy status", "radius is active on beta");
+            assertFalse(hosts.type(ALPHA, "ps -eww -o args").contains("-Dunderstudy."));
+            hosts.type(
+                    ALPHA,
+                    """
+                    test ! -e /usr/lib/understudy -a ! -e /var/cache/understudy
+                    test -s /etc/understudy/secret
+                    test -s /var/lib/understudy/databases/radius/radius/data/PG_VERSION
+                    """);
+        }
+    }
+
     /** The host is Debian, whose rpm knows of no installed package; hence {@code --nodeps}. */
     @Test
     @Tag("slow")
@@ -109,12 +190,12 @@ class PackageFormatsIT {
         Path rpm = BuiltPackages.build(Map.of(), "rpm", "amd64").get(0);
         String tool = "rpm --dbpath $HOME/rpmdb --nodeps ";
         try (BareHosts hosts = BareHosts.makeTwoServers()) {
-            SystemdHost host = hosts.at(Layout.ALPHA);
-            hosts.type(Layout.ALPHA, "cd " + BuiltPackages.checkout() + "\n" + OLD_INSTALLATION);
-            hosts.type(Layout.ALPHA, tool + "--force-debian -i " + rpm);
-            hosts.type(Layout.ALPHA, tool + "--force-debian -U --replacepkgs " + rpm);
+            SystemdHost host = hosts.at(ALPHA);
+            hosts.type(ALPHA, "cd " + BuiltPackages.checkout() + "\n" + OLD_INSTALLATION);
+            hosts.type(ALPHA, tool + "--force-debian -i " + rpm);
+            hosts.type(ALPHA, tool + "--force-debian -U --replacepkgs " + rpm);
 
-            String version = hosts.type(Layout.ALPHA, "/opt/understudy/bin/understudy --version");
+            String version = hosts.type(ALPHA, "/opt/understudy/bin/understudy --version");
             assertTrue(version.startsWith("Understudy "), version);
             assertEquals("nobody", host.property("understudy-node", "User"));
             for (String unit : List.of("understudy-node", "understudy-witness")) {
@@ -125,7 +206,7 @@ class PackageFormatsIT {
             assertFalse(host.property("understudy-witness", "FragmentPath").startsWith("/etc"));
 
             hosts.type(
-                    Layout.ALPHA,
+                    ALPHA,
                     tool
                             + """
                             --force-debian -e understudy

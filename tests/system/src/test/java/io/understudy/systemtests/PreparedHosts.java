@@ -66,8 +66,7 @@ final class PreparedHosts {
                 TestCache.entry(
                         "with-witness",
                         directory -> {
-                            try (GuidePair pair =
-                                    GuidePair.install(BareHosts.make(), BuiltPackages.checkout())) {
+                            try (GuidePair pair = GuidePair.install(BareHosts.make())) {
                                 stopAndSave(pair.hosts(), Layout.MEMBERS, directory);
                             }
                         });

@@ -5,85 +5,54 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 
-/** The distribution of a release, whose data directories every later build has to open. */
+/** The previous release, built once from the history, under {@code target/}. */
 final class ReleasedBuild {
 
-    /** The commit of version 0.1. */
-    static final String COMMIT = "f1b2fe9";
+    static final String VERSION = "1.1.0";
 
-    /** The system property that names its target/dist, where it has been built already. */
-    static final String PROPERTY = "understudy.released";
+    private static final String COMMIT = "892288191";
 
-    private static final String MAVEN =
-            "mvn -q -B -T 2 -P!lint -DskipTests -pl :understudy-dist -am package";
-
-    private static final long BUILD_MINUTES = 15;
+    /** The Maven that runs a test names its own project in these variables. */
+    private static final String BUILD =
+            """
+            unset MAVEN_BASEDIR MAVEN_PROJECTBASEDIR
+            mkdir -p "$1"
+            git archive -o "$1/sources.tar" "$0"
+            cd "$1"
+            tar -xf sources.tar
+            mvn -q -B -T 2 '-P!lint' -DskipTests -pl :understudy-dist -am package
+            """;
 
     private ReleasedBuild() {}
 
-    /**
-     * Returns the one that is named, or else makes it under target/ from the history, once.
-     *
-     * @return empty if none is named and the history lacks the commit
-     * @throws IOException if it cannot be built
-     */
-    static Optional<BuiltDistribution> find() throws IOException, InterruptedException {
-        return find(COMMIT, BuiltDistribution.find().onJava17().jdk());
+    static Path checkout() {
+        return BuiltPackages.checkout().resolve("tests/system/target/released-" + COMMIT);
     }
 
-    /** Returns the build of any released commit, in the same way. */
-    static Optional<BuiltDistribution> find(String commit, Jdk jdk)
-            throws IOException, InterruptedException {
-        String named =
-                System.getProperty(commit.equals(COMMIT) ? PROPERTY : PROPERTY + "." + commit, "");
-
-        if (!named.isEmpty()) {
-            return Optional.of(new BuiltDistribution(Path.of(named).toAbsolutePath(), jdk));
-        }
-        Path root = BuiltDistribution.find().checkout();
-        Path sources = root.resolve("tests/system/target/released-" + commit);
-        BuiltDistribution released = new BuiltDistribution(sources.resolve("target/dist"), jdk);
-        Path built = released.home().resolve(".built");
-        if (!Files.exists(built)) {
-            TestCache.entry("released-" + commit, unused -> build(commit, root, released));
-        }
-        return Optional.of(released).filter(one -> Files.exists(built));
+    /** Returns the .deb of a node and that of a witness. */
+    static List<Path> debs() throws IOException {
+        Path entry =
+                TestCache.entry(
+                        "released-packages",
+                        directory ->
+                                Files.write(
+                                        directory.resolve("list"),
+                                        build().stream().map(Path::toString).toList()));
+        return Files.readAllLines(entry.resolve("list")).stream().map(Path::of).toList();
     }
 
-    private static void build(String commit, Path root, BuiltDistribution released)
-            throws IOException, InterruptedException {
-        Path sources = released.checkout();
-        Path log = Files.createDirectories(sources).resolve("build.log");
-        String archive = sources.resolve("sources.tar").toString();
-        if (!succeeds(root, log, List.of("git", "archive", "-o", archive, commit))) {
-            return;
+    private static List<Path> build() throws IOException, InterruptedException {
+        Path home = checkout().resolve("target/dist");
+        if (!Files.exists(home.resolve(".built"))) {
+            BuiltPackages.succeed("sh", "-ec", BUILD, COMMIT, checkout().toString());
         }
-        List<String> maven = List.of(MAVEN.split(" "));
-        if (!succeeds(sources, log, List.of("tar", "-xf", archive))
-                || !succeeds(sources, log, maven)) {
-            throw new IOException("commit " + commit + " cannot be built; see " + log);
-        }
-        released.markBuilt();
-    }
-
-    private static boolean succeeds(Path directory, Path log, List<String> command)
-            throws IOException, InterruptedException {
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        // The Maven that runs this test names its own project there.
-        builder.environment().keySet().removeAll(List.of("MAVEN_BASEDIR", "MAVEN_PROJECTBASEDIR"));
-        Process process = builder.start();
-        try {
-            return process.waitFor(BUILD_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
+        String time = BuiltPackages.succeed("git", "log", "-1", "--format=%ct", COMMIT).strip();
+        return BuiltPackages.build(
+                new BuiltDistribution(home, BuiltDistribution.find().jdk()),
+                Map.of("SOURCE_DATE_EPOCH", time),
+                "deb",
+                "amd64");
     }
 }
