@@ -27,6 +27,8 @@ class TestSelectionTest {
     private static final Set<String> TAGS =
             Set.of("system servers full slow safety release campaign simulator".split(" "));
 
+    private static final long ROUTINE_CPU_MINUTES = 290;
+
     private static final List<Source> SOURCES = new ArrayList<>();
 
     private record Source(String module, String name, String text) {
@@ -150,6 +152,21 @@ class TestSelectionTest {
                         .filter(line -> !classes.contains(line.split(" ", 2)[0]))
                         .toList(),
                 "rename or delete these in tests/support/durations.txt");
+    }
+
+    @Test
+    void theRoutineRunStaysWithinItsBudget() throws IOException {
+        long minutes =
+                Files.readAllLines(ROOT.resolve("tests/support/durations.txt")).stream()
+                                .map(line -> line.split(" "))
+                                .filter(words -> words[1].matches("default|safety|extended"))
+                                .mapToLong(words -> Long.parseLong(words[3]))
+                                .sum()
+                        / 60;
+
+        assertTrue(
+                minutes <= ROUTINE_CPU_MINUTES,
+                minutes + " CPU minutes are recorded: make a test cheaper, or tag it release");
     }
 
     private static List<String> names(Predicate<Source> condition) {
