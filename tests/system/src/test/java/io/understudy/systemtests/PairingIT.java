@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Order(8)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(ClusterExtension.OnPayara.class)
+@ExtendWith(ClusterExtension.class)
 @Tag("full")
 class PairingIT {
 

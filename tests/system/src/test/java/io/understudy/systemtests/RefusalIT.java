@@ -34,7 +34,7 @@ class RefusalIT {
     @BeforeEach
     void make() throws IOException {
         Assumptions.assumeTrue(Host.obstacle().isEmpty(), Host.obstacle());
-        fresh = Cluster.make(NodeServer.PAYARA);
+        fresh = Cluster.make();
     }
 
     @AfterEach
@@ -78,7 +78,7 @@ class RefusalIT {
     }
 
     @Test
-    @ExtendWith(ClusterExtension.OnPayara.class)
+    @ExtendWith(ClusterExtension.class)
     void aWrongKeyOfAGroupFile(Cluster running) throws IOException {
         String before = running.status(Layout.ALPHA).orElseThrow().configuration();
         Layout layout = running.layout();
