@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class EmptyStateFilesIT {
     @Test
     void theNodeStartsAndServesEveryRowAfterItsReadmission() throws IOException {
-        try (Cluster cluster = Cluster.started(NodeServer.PAYARA);
+        try (Cluster cluster = Cluster.started();
                 Load load = cluster.load()) {
             cluster.killNodes(List.of(Layout.BETA));
             Path data = cluster.layout().data(Layout.BETA);

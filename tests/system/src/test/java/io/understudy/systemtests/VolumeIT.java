@@ -74,7 +74,7 @@ class VolumeIT {
         assumeTrue(Host.obstacle().isEmpty(), Host::obstacle);
         String obstacle = LoopDisk.obstacle();
         assumeTrue(obstacle.isEmpty(), obstacle);
-        cluster = Cluster.make(NodeServer.PAYARA);
+        cluster = Cluster.make();
         try {
             for (String node : Layout.NODES) {
                 Path data = cluster.layout().data(node);

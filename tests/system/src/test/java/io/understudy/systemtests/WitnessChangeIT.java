@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WitnessChangeIT {
     @Test
     void serversAndDatabaseKeepRunning(@TempDir Path host) throws IOException {
-        try (Cluster cluster = Cluster.started(NodeServer.PAYARA);
+        try (Cluster cluster = Cluster.started();
                 Load load = cluster.load()) {
             Layout layout = cluster.layout();
             List<Long> before = processes(cluster);
