@@ -1,7 +1,7 @@
 package io.understudy.backup.cluster;
 
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
-import io.understudy.backup.repository.RcloneRepository;
+import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.time.Schedule;
@@ -91,7 +91,7 @@ record BackupOptions(
                                                                         field,
                                                                         fault.problem(),
                                                                         fault.mend()))));
-        if (hasOffSite() && !RcloneRepository.REMOTE.matcher(offSite).matches()) {
+        if (hasOffSite() && !ConfigSyntax.isRcloneRemote(offSite)) {
             problems.add(
                     new Problem(
                             "offSite",

@@ -4,12 +4,11 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.host.process.Launch;
 import io.understudy.host.process.Spawner;
+import io.understudy.host.rclone.Rclone;
 import io.understudy.os.io.Streams;
-import io.understudy.os.process.ProgramSearch;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.Scratch;
 import io.understudy.text.Phrase;
-import io.understudy.text.SingleLine;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.FilterInputStream;
@@ -43,12 +42,6 @@ import java.util.stream.Collectors;
  * beside it, which is written after the archive was read back.
  */
 public final class RcloneRepository implements Repository, AutoCloseable {
-    /**
-     * A named remote only: one that is defined in place would show its keys in the process list.
-     */
-    public static final Pattern REMOTE =
-            Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.+@ -]{0,99}:\\P{Cntrl}{0,900}");
-
     /** Follows an archive's name in that of its checksum file. */
     public static final String CHECKSUM = ".sha256";
 
@@ -63,11 +56,9 @@ public final class RcloneRepository implements Repository, AutoCloseable {
     private static final Pattern TOKEN = Pattern.compile("(?m)^token = (.+)$");
     private static final Duration SHORT = Duration.ofMinutes(15);
     private static final Duration LONG = Duration.ofHours(48);
-    private static final int DIRECTORY_NOT_FOUND = 3;
     private static final int BATCH = 32;
     private static final int DOWNLOAD_ATTEMPTS = 30;
     private static final Duration DOWNLOAD_PAUSE = Duration.ofSeconds(10);
-    private static final int SHOWN_CHARACTERS = 400;
 
     private final String remote;
     private final AtomicReference<String> configuration;
@@ -159,9 +150,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         private Path writeConfiguration() throws IOException {
             if (!reached.get()) {
                 String unpinned = configuration();
-                update(
-                        unpinned,
-                        SftpHostKeys.pin(unpinned, remote.substring(0, remote.indexOf(':'))));
+                update(unpinned, SftpHostKeys.pin(unpinned, Rclone.name(remote)));
             }
             given = configuration();
             Path hosts = Files.write(files.file("known_hosts"), SftpHostKeys.knownHosts(given));
@@ -189,8 +178,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         Call start(String... arguments) throws IOException {
             try {
                 Path program =
-                        ProgramSearch.ofPath().all("rclone").stream()
-                                .findFirst()
+                        Rclone.program()
                                 .orElseThrow(
                                         () ->
                                                 new BackupException(
@@ -202,19 +190,12 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                 command.addAll(LIMITS);
                 command.add("--bwlimit=" + bandwidth.timetable());
                 command.addAll(List.of(arguments));
-                Map<String, String> environment = new HashMap<>(System.getenv());
-                environment
-                        .keySet()
-                        .removeIf(
-                                name ->
-                                        !name.matches(
-                                                "(?i)(https?|no)_proxy|HOME|TZ|SSL_CERT_(FILE|DIR)"));
                 process =
                         spawner.pipe(
                                 new Launch(
                                         "rclone",
                                         command,
-                                        environment,
+                                        Rclone.environment(),
                                         false,
                                         Path.of("/"),
                                         files.file("errors"),
@@ -251,12 +232,8 @@ public final class RcloneRepository implements Repository, AutoCloseable {
 
         private String complaint() throws IOException {
             try (InputStream in = Files.newInputStream(files.file("errors"))) {
-                String last =
-                        new String(in.readNBytes(64 * 1024), StandardCharsets.UTF_8)
-                                .replaceAll("\\s+", " ")
-                                .replaceFirst("^.*\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d ", "")
-                                .strip();
-                return SingleLine.of(last.substring(0, Math.min(last.length(), SHOWN_CHARACTERS)));
+                return Rclone.complaint(
+                        new String(in.readNBytes(64 * 1024), StandardCharsets.UTF_8));
             }
         }
 
@@ -277,7 +254,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
     }
 
     private String path(String name) {
-        return remote + (remote.endsWith(":") || remote.endsWith("/") ? "" : "/") + name;
+        return Rclone.path(remote, name);
     }
 
     /** Returns the sizes of the files by name, including those whose upload was cut. */
@@ -305,7 +282,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                     throw failed(Phrase.of("backup.too-many-files", MAX_FILES));
                 }
             }
-            call.finish(SHORT, bytes -> {}, DIRECTORY_NOT_FOUND);
+            call.finish(SHORT, bytes -> {}, Rclone.DIRECTORY_NOT_FOUND);
         }
         return files;
     }

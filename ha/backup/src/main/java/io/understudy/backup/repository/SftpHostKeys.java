@@ -1,5 +1,6 @@
 package io.understudy.backup.repository;
 
+import io.understudy.host.rclone.Rclone;
 import io.understudy.os.io.Digests;
 import io.understudy.os.process.Command;
 import java.nio.file.Path;
@@ -26,24 +27,18 @@ public final class SftpHostKeys {
 
     /** Adds the keys that a remote presents now, if it uses SFTP and has none yet. */
     static String pin(String configuration, String remote) {
-        Matcher section =
-                Pattern.compile(
-                                "(?ms)^\\h*\\["
-                                        + Pattern.quote(remote)
-                                        + "]\\h*$(.*?)(?=^\\h*\\[|\\z)")
-                        .matcher(configuration);
-        String settings = section.find() ? section.group(1) : "";
-        if (!value(settings, "type").equals(Optional.of("sftp"))
-                || value(settings, "(?:known_hosts_file|ssh|" + PINNED + ")").isPresent()) {
+        if (!Rclone.setting(configuration, remote, "type").equals(Optional.of("sftp"))
+                || Rclone.setting(configuration, remote, "(?:known_hosts_file|ssh|" + PINNED + ")")
+                        .isPresent()) {
             return configuration;
         }
         String keys =
                 Command.of(
                                 "ssh-keyscan",
                                 "-p",
-                                value(settings, "port").orElse("22"),
+                                Rclone.setting(configuration, remote, "port").orElse("22"),
                                 "--",
-                                value(settings, "host").orElse(""))
+                                Rclone.setting(configuration, remote, "host").orElse(""))
                         .ignoreErrors()
                         .output(SCAN_LIMIT)
                         .orElse("")
@@ -59,16 +54,10 @@ public final class SftpHostKeys {
             return configuration;
         }
         return new StringBuilder(configuration)
-                .insert(section.start(1), "\n" + PINNED + " = " + keys)
+                .insert(
+                        Rclone.section(configuration, remote).orElseThrow().start(1),
+                        "\n" + PINNED + " = " + keys)
                 .toString();
-    }
-
-    private static Optional<String> value(String settings, String name) {
-        return Pattern.compile("(?m)^\\h*" + name + "\\h*=\\h*(\\S+)")
-                .matcher(settings)
-                .results()
-                .map(found -> found.group(1))
-                .findFirst();
     }
 
     /** Returns the lines of a known-hosts file with the pinned keys. */

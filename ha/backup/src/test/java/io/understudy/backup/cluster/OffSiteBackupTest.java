@@ -33,6 +33,7 @@ import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.core.view.ClusterBackupView.BackupStorage;
+import io.understudy.host.rclone.S3Bucket;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
 import io.understudy.os.files.DurableFile;

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +28,15 @@ final class BoundedCommands {
 
     /** Runs a command; the input must fit into a pipe. An interrupt counts as a timeout. */
     CommandResult run(List<String> command, String input, Duration limit) throws IOException {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.keySet().retainAll(Set.of("PATH", "HOME", "TZ"));
+        return run(command, environment, input, limit);
+    }
+
+    /** As above, with exactly this environment. */
+    CommandResult run(
+            List<String> command, Map<String, String> environment, String input, Duration limit)
+            throws IOException {
         killed.removeIf(process -> !process.isAlive());
         if (killed.size() >= MOST_STUCK) {
             return TIMED_OUT;
@@ -34,7 +45,8 @@ final class BoundedCommands {
                 new ArrayList<>(ChildPrefix.ofHost().words(command.get(0), Optional.empty()));
         words.addAll(command);
         Command bounded = Command.of(words).input(input).whenKilled(this::remember);
-        bounded.environment().keySet().retainAll(Set.of("PATH", "HOME", "TZ"));
+        bounded.environment().clear();
+        bounded.environment().putAll(environment);
         try {
             CommandResult result = bounded.run(limit);
             return result.timedOut() ? TIMED_OUT : result;

@@ -2,188 +2,74 @@ package io.understudy.host.arbiter;
 
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
-import io.understudy.os.process.CommandResult;
-import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * A directory on a file server, in which the node that creates a file first owns it. Every access
- * runs in a child process with a timeout, because a mount can hang. Thread safe.
+ * A directory on a file server that gives each term to at most one node. Methods block, each access
+ * within {@link #ACCESS_LIMIT}; after an exception a write may still take effect. Thread safe.
+ *
+ * <p>The files of old terms stay, because a node that was off may still ask for such a term.
  */
-public final class Share {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-    private static final int NO_MARKER = 10;
-    private static final int OTHER_CLUSTER = 11;
-    private static final int USED_BEFORE = 12;
+public interface Share {
+    Duration ACCESS_LIMIT = Duration.ofSeconds(5);
 
     /**
-     * The working directory pins the mount, so an unmount cannot redirect a later step. A hard link
-     * creates name and content at once; shares without links get O_EXCL.
-     */
-    private static final String ENTER =
-            """
-    cluster=$2 node=$3 file=$4
-    umask 022
-    cd -- "$1" || exit 1
-    write() { printf '%s\\n' "$2" | dd of="$1" conv=excl,fsync status=none; }
-    create() {
-        [ ! -e "$1" ] || return 0
-        draft=draft-$node-$$
-        { write "$draft" "$2" && ln -T "$draft" "$1"; } 2>/dev/null ||
-            write "$1" "$2" || [ -e "$1" ]
-        created=$?
-        rm -f "$draft"
-        return $created
-    }
-    marked() {
-        [ -e understudy-cluster ] || exit 10
-        named=$(head -c 256 understudy-cluster) || exit 1
-        [ "${named%[[:space:]]}" = "$cluster" ] || exit 11
-    }
-    """;
-
-    private static final String PREPARE =
-            """
-    create understudy-cluster "$cluster" && marked
-    """;
-
-    private static final String REQUIRE_UNUSED =
-            """
-    for old in term-*; do [ ! -e "$old" ] || exit 12; done
-    """;
-
-    /** The full stop shows whether the name was written completely, with its line end. */
-    private static final String CLAIM =
-            """
-    marked && create "$file" "$node" && printf '\\nowner=' && head -c 256 "$file" && echo .
-    """;
-
-    private static final Pattern OWNER = Pattern.compile("\nowner=(\\S+)\n\\.\n$");
-
-    private final BoundedCommands commands = new BoundedCommands();
-    private final Path directory;
-    private final String cluster;
-    private final String node;
-    private final long generation;
-    private final Duration limit;
-
-    public Share(Path directory, String cluster, String node) {
-        this(directory, cluster, node, 0, LIMIT);
-    }
-
-    Share(Path directory, String cluster, String node, long generation, Duration limit) {
-        this.generation = generation;
-        this.directory = directory;
-        this.cluster = cluster;
-        this.node = node;
-        this.limit = limit;
-    }
-
-    /**
-     * Returns the configured share.
+     * Returns the configured share: a mounted directory or an rclone remote.
      *
      * @param generation keeps the files apart from those of terms before a witness was removed
      */
-    public static Optional<Share> of(NodeConfiguration node, long generation) {
+    static Optional<Share> of(NodeConfiguration node, long generation) {
         return node.arbiter()
-                .flatMap(ArbiterSettings::share)
-                .map(
-                        path ->
-                                new Share(
-                                        Path.of(path),
-                                        node.clusterName(),
-                                        node.name().value(),
-                                        generation,
-                                        LIMIT));
+                .filter(settings -> settings.share().isPresent())
+                .map(settings -> of(settings, node.clusterName(), node.name().value(), generation));
+    }
+
+    private static Share of(
+            ArbiterSettings settings, String cluster, String node, long generation) {
+        String location = settings.share().orElseThrow();
+        if (location.startsWith("/")) {
+            return new DirectoryShare(Path.of(location), cluster, node, generation, ACCESS_LIMIT);
+        }
+        Path configuration = Path.of(settings.rcloneConfigInForce());
+        return new RemoteShare(
+                new RcloneFiles(location, configuration, ACCESS_LIMIT), cluster, node, generation);
     }
 
     /** Writes the marker file that names the cluster, unless it exists. */
-    public void prepare() throws PhrasedIOException {
-        run(PREPARE, "");
-    }
+    void prepare() throws PhrasedIOException;
 
     /** Like {@link #prepare}, but refuses a directory in which an earlier cluster has voted. */
-    public void prepareNew() throws PhrasedIOException {
-        run(REQUIRE_UNUSED + PREPARE, "");
-    }
+    void prepareNew() throws PhrasedIOException;
 
-    /** Checks that the share is mounted, belongs to this cluster and is writable. */
-    public void check() throws PhrasedIOException {
-        String id = UUID.randomUUID().toString();
-        race(id);
-        endRace(id);
-    }
+    /** Checks that the share is reachable, belongs to this cluster and is writable. */
+    void check() throws PhrasedIOException;
 
-    /** Claims a term, and returns the name of the node that owns it. Idempotent. */
-    public String claimTerm(String term) throws PhrasedIOException {
-        return claim(fileName("term-", term));
-    }
+    /**
+     * Claims a term. Returns this node's name if it has won, and the other's if it cannot win any
+     * more; throws while that is undecided. May be repeated after any outcome.
+     */
+    String claimTerm(String term) throws PhrasedIOException;
 
-    /** Claims a test file and returns its owner. On one share both nodes get the same result. */
-    public String race(String id) throws PhrasedIOException {
-        return claim(fileName("race-", id));
-    }
+    /** Records that this node runs alone in a term; false if the other node has it too. */
+    boolean holdTerm(String term) throws PhrasedIOException;
 
-    /** Removes the file of a race. */
-    public void endRace(String id) throws PhrasedIOException {
-        run("marked && rm -f \"$file\"", fileName("race-", id));
-    }
+    /** Enters a test race, and returns the node that came first. The nodes enter in turn. */
+    String race(String id) throws PhrasedIOException;
 
-    private String fileName(String prefix, String id) {
+    /** Returns whether the node that entered a race first now sees the other's entry too. */
+    boolean showsBoth(String id) throws PhrasedIOException;
+
+    /** Removes the files of a race. */
+    void endRace(String id) throws PhrasedIOException;
+
+    /** Returns the name, or the start of the names, of the files of a term or a race. */
+    static String fileName(String prefix, String id, long generation) {
         if (!id.matches("[a-z0-9-]{1,64}")) {
             throw new IllegalArgumentException("not usable in a file name: " + id);
         }
         return prefix + id + (generation == 0 ? "" : "." + generation);
-    }
-
-    private String claim(String file) throws PhrasedIOException {
-        Matcher owner = OWNER.matcher(run(CLAIM, file));
-        if (!owner.find()) {
-            throw new PhrasedIOException("heard.arbiter.share-no-owner", directory.resolve(file));
-        }
-        return owner.group(1);
-    }
-
-    private String run(String script, String file) throws PhrasedIOException {
-        CommandResult result;
-        try {
-            result =
-                    commands.run(
-                            List.of(
-                                    "/bin/sh",
-                                    "-s",
-                                    "--",
-                                    directory.toString(),
-                                    cluster,
-                                    node,
-                                    file),
-                            ENTER + script,
-                            limit);
-        } catch (IOException e) {
-            throw new PhrasedIOException("heard.arbiter.share-failed", directory, e);
-        }
-        if (result.succeeded()) {
-            return result.output();
-        }
-        if (result.timedOut()) {
-            throw new PhrasedIOException("heard.arbiter.share-hangs", directory);
-        }
-        throw new PhrasedIOException(
-                switch (result.status()) {
-                    case NO_MARKER -> Phrase.of("heard.arbiter.share-unmarked", directory);
-                    case OTHER_CLUSTER ->
-                            Phrase.of("heard.arbiter.share-foreign", directory, cluster);
-                    case USED_BEFORE -> Phrase.of("heard.arbiter.share-used", directory);
-                    default ->
-                            Phrase.of("heard.arbiter.share-failed", directory, result.lastLine());
-                });
     }
 }

@@ -19,7 +19,7 @@ class ShareTest {
     @TempDir Path directory;
 
     private Share of(String node) {
-        return new Share(directory, "campus", node);
+        return new DirectoryShare(directory, "campus", node);
     }
 
     static void assertFails(String key, Executable action) {
@@ -44,14 +44,16 @@ class ShareTest {
     void unmountedDirectoryGrantsNothingAndStaysEmpty() {
         assertFails("share-unmarked", () -> of("alpha").claimTerm("1"));
         assertEquals(0, directory.toFile().list().length);
-        assertFails("share-failed", new Share(directory.resolve("none"), "campus", "alpha")::check);
+        assertFails(
+                "share-failed",
+                new DirectoryShare(directory.resolve("none"), "campus", "alpha")::check);
     }
 
     @Test
     void directoryOfAnotherOrAnEarlierClusterIsRefused() throws Exception {
         of("alpha").prepareNew();
         of("alpha").claimTerm("1");
-        assertFails("share-foreign", new Share(directory, "camp", "alpha")::prepare);
+        assertFails("share-foreign", new DirectoryShare(directory, "camp", "alpha")::prepare);
         assertFails("share-used", of("alpha")::prepareNew);
     }
 
@@ -68,7 +70,7 @@ class ShareTest {
     void checkAcceptsCrlfAndLeavesNoFile() throws Exception {
         Path odd = Files.createDirectory(directory.resolve("my 'share' $x"));
         Files.writeString(odd.resolve("understudy-cluster"), "campus\r\n");
-        new Share(odd, "campus", "alpha").check();
+        new DirectoryShare(odd, "campus", "alpha").check();
         assertEquals(List.of("understudy-cluster"), List.of(odd.toFile().list()));
     }
 
@@ -78,7 +80,8 @@ class ShareTest {
         of("alpha").claimTerm("1");
         assertEquals(
                 "beta",
-                new Share(directory, "campus", "beta", 1, Duration.ofMinutes(1)).claimTerm("1"));
+                new DirectoryShare(directory, "campus", "beta", 1, Duration.ofMinutes(1))
+                        .claimTerm("1"));
     }
 
     @Test
@@ -86,6 +89,6 @@ class ShareTest {
         NetworkNamespace.run(List.of("mkfifo", directory.resolve("understudy-cluster").toString()));
         assertFails(
                 "share-hangs",
-                new Share(directory, "campus", "alpha", 0, Duration.ofMillis(200))::check);
+                new DirectoryShare(directory, "campus", "alpha", 0, Duration.ofMillis(200))::check);
     }
 }

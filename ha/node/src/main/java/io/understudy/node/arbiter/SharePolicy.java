@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Grants the casting vote to the node that creates the term's file. Two different directories would
- * grant it to both, so nothing is granted until a race has shown that the nodes share one.
+ * Grants the casting vote to the node that wins the term on the share. Two different directories,
+ * or a cached listing, would grant it to both, so nothing is granted until a race has shown that
+ * the nodes share one.
  */
 final class SharePolicy implements ArbiterPolicy {
     private final Share share;
@@ -33,18 +34,16 @@ final class SharePolicy implements ArbiterPolicy {
     @Override
     public ArbiterAnswer ask(long term) throws IOException {
         requireShared();
-        return owns(term) ? ArbiterAnswer.GRANTED : ArbiterAnswer.DENIED;
+        return share.claimTerm(Long.toString(term)).equals(self)
+                ? ArbiterAnswer.GRANTED
+                : ArbiterAnswer.DENIED;
     }
 
     @Override
     public void hold(long term) throws IOException {
-        if (!owns(term)) {
+        if (!share.holdTerm(Long.toString(term))) {
             throw new PhrasedIOException("heard.arbiter.share-taken", directory);
         }
-    }
-
-    private boolean owns(long term) throws IOException {
-        return share.claimTerm(Long.toString(term)).equals(self);
     }
 
     @Override
@@ -54,7 +53,8 @@ final class SharePolicy implements ArbiterPolicy {
         try {
             Optional<String> owner = peer.race(id);
             if (owner.isPresent()) {
-                lastRace.store((owner.get().equals(self) ? "shared " : "separate ") + directory);
+                boolean shared = owner.get().equals(self) && share.showsBoth(id);
+                lastRace.store((shared ? "shared " : "separate ") + directory);
             }
         } finally {
             share.endRace(id);

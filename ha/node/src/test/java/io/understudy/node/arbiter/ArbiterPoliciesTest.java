@@ -11,6 +11,7 @@ import io.understudy.core.casting.Arbiter;
 import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.node.NodeName;
+import io.understudy.host.arbiter.DirectoryShare;
 import io.understudy.host.arbiter.FenceDrill;
 import io.understudy.host.arbiter.FenceFiles;
 import io.understudy.host.arbiter.GatewayMonitor;
@@ -72,12 +73,12 @@ class ArbiterPoliciesTest {
     }
 
     private Share beta() {
-        return new Share(peerMount, "campus", "beta");
+        return new DirectoryShare(peerMount, "campus", "beta");
     }
 
     private SharePolicy share() {
         return new SharePolicy(
-                new Share(mount, "campus", "alpha"),
+                new DirectoryShare(mount, "campus", "alpha"),
                 mount.toString(),
                 NodeName.of("alpha"),
                 peer,
@@ -91,6 +92,7 @@ class ArbiterPoliciesTest {
     private ArbiterSettings fenceSettings() {
         return new ArbiterSettings(
                 Arbiter.FENCE,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(data + "/agent"),

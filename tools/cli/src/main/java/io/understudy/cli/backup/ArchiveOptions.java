@@ -16,6 +16,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.text.Columns;
+import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
@@ -133,7 +134,7 @@ final class ArchiveOptions implements AutoCloseable {
     }
 
     private Repository remote(Console console) throws IOException {
-        if (!RcloneRepository.REMOTE.matcher(source).matches()) {
+        if (!ConfigSyntax.isRcloneRemote(source)) {
             throw new BackupException(
                     Phrase.of("backup.not-a-remote"), Phrase.of("backup.write-remote"));
         }

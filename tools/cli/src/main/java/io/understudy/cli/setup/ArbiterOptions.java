@@ -11,10 +11,19 @@ final class ArbiterOptions {
 
     /** Each is the name of an option, and of a node file key after {@code cluster.}. */
     static final List<String> KEYS =
-            List.of("casting-vote", "share", "gateway", "fence-agent", "fence-options-file");
+            List.of(
+                    "casting-vote",
+                    "share",
+                    "rclone-config",
+                    "gateway",
+                    "fence-agent",
+                    "fence-options-file");
 
-    @Option(names = "--share", paramLabel = "DIR")
+    @Option(names = "--share", paramLabel = "DIR|REMOTE")
     private String share;
+
+    @Option(names = "--rclone-config", paramLabel = "FILE")
+    private String rcloneConfig;
 
     @Option(names = "--casting-vote", paramLabel = "ARBITER")
     private String castingVote;
@@ -32,6 +41,7 @@ final class ArbiterOptions {
     Map<String, String> given() {
         Map<String, String> given = new HashMap<>();
         given.put("share", share);
+        given.put("rclone-config", rcloneConfig);
         given.put("casting-vote", castingVote);
         given.put("gateway", gateway);
         given.put("fence-agent", fenceAgent);

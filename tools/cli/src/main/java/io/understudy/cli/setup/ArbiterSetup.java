@@ -5,7 +5,6 @@ import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.show.AnswerWords;
 import io.understudy.core.casting.Arbiter;
-import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.explain.Protections;
 import io.understudy.core.view.ProtectionView;
@@ -39,7 +38,7 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
     void prepare(String failureKey) {
         try {
             if (uses(Arbiter.SHARE)) {
-                share().prepareNew();
+                Share.of(node, 0).orElseThrow().prepareNew();
             }
             test();
         } catch (PhrasedIOException e) {
@@ -71,13 +70,6 @@ record ArbiterSetup(Console console, NodeConfiguration node) {
 
     boolean uses(Arbiter kind) {
         return node.arbiter().filter(settings -> settings.kind() == kind).isPresent();
-    }
-
-    private Share share() {
-        return new Share(
-                Path.of(node.arbiter().flatMap(ArbiterSettings::share).orElseThrow()),
-                node.clusterName(),
-                node.name().value());
     }
 
     private Failure failure(String key, PhrasedIOException cause) {

@@ -11,6 +11,7 @@ import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
+import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.node.NodeName;
 import java.io.IOException;
 import java.io.InputStream;
@@ -220,8 +221,9 @@ public final class SetupCommand implements Callable<Integer> {
         if (path.isEmpty()) {
             return Optional.empty();
         }
+        boolean mounted = path.startsWith("/") && !path.startsWith("//");
         return unless(arbiter.allowShare(), "setup.share-unused")
-                .or(() -> unless(path.startsWith("/") && !path.startsWith("//"), "setup.no-share"));
+                .or(() -> unless(mounted || ConfigSyntax.isRcloneRemote(path), "setup.no-share"));
     }
 
     private static String afterAt(String member) {

@@ -143,7 +143,7 @@ public final class WitnessCommands {
         @Option(names = "--gateway", paramLabel = "ADDRESS")
         private String gateway;
 
-        @Option(names = "--share", paramLabel = "DIR")
+        @Option(names = "--share", paramLabel = "DIR|REMOTE")
         private String share;
 
         @Option(names = "--fence-agent", paramLabel = "NAME")

@@ -140,6 +140,17 @@ class SetupTest {
     }
 
     @Test
+    void aRemoteShareWithoutItsConfigurationIsRefused() {
+        Path missing = root.resolve("rclone.conf");
+        Terminal terminal = terminal();
+        assertEquals(
+                ExitCode.FAILED,
+                terminal.run(setupOfTwo("--share=nas:quorum", "--rclone-config=" + missing)));
+        assertTrue(terminal.err().contains("[nas] in " + missing), terminal.err());
+        assertFalse(Files.exists(root.resolve("alpha")));
+    }
+
+    @Test
     void twoHostsGetTheGatewayAndInviteANode() throws IOException {
         Terminal terminal = terminal();
         assertEquals(ExitCode.DONE, terminal.run(setupOfTwo("--no-wait")), terminal::err);
@@ -154,7 +165,7 @@ class SetupTest {
         for (String[] words :
                 List.of(
                         setup("--address=127.0.0.1", "--share=" + root),
-                        setupOfTwo("--share=nas:/quorum"),
+                        setupOfTwo("--share=//nas/quorum"),
                         setupOfTwo("--share=" + root, "--casting-vote=operator"),
                         setupOfTwo("--casting-vote=fence"),
                         setupOfTwo("--casting-vote=coin"))) {

@@ -5,7 +5,7 @@ import io.understudy.cli.node.Distribution;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.StartCommand;
 import io.understudy.cluster.peer.Secret;
-import io.understudy.host.arbiter.Share;
+import io.understudy.host.arbiter.DirectoryShare;
 import io.understudy.os.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -180,7 +180,8 @@ record DemoLayout(Path directory, String network, int portBase, boolean twoServe
             Secret.create(secret);
         }
         if (twoServers && !(Files.exists(nodeFile(NODES.get(0))) && Files.exists(share()))) {
-            new Share(Files.createDirectories(share()), INSTANCE, NODES.get(0)).prepareNew();
+            new DirectoryShare(Files.createDirectories(share()), INSTANCE, NODES.get(0))
+                    .prepareNew();
         }
         for (String member : members()) {
             Files.write(nodeFile(member), nodeFileLines(member));

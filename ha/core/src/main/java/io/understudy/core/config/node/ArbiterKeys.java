@@ -19,12 +19,21 @@ final class ArbiterKeys {
     private static final String KIND = "cluster.casting-vote";
     private static final String GATEWAY = "cluster.gateway";
     static final String SHARE = "cluster.share";
+    static final String RCLONE_CONFIG = "cluster.rclone-config";
     static final String FENCE_AGENT = "cluster.fence-agent";
     static final String FENCE_OPTIONS = "cluster.fence-options-file";
     private static final String FENCE_TIME = "cluster.fence-time";
     private static final String START_ALONE = "cluster.start-alone-after";
     static final List<String> ALL =
-            List.of(KIND, GATEWAY, SHARE, FENCE_AGENT, FENCE_OPTIONS, FENCE_TIME, START_ALONE);
+            List.of(
+                    KIND,
+                    GATEWAY,
+                    SHARE,
+                    RCLONE_CONFIG,
+                    FENCE_AGENT,
+                    FENCE_OPTIONS,
+                    FENCE_TIME,
+                    START_ALONE);
 
     private static final Duration LEAST_WAIT = Duration.ofSeconds(10);
 
@@ -49,6 +58,7 @@ final class ArbiterKeys {
             case KIND -> Optional.of(ConfigSyntax.of(settings.kind()));
             case GATEWAY -> settings.gateway();
             case SHARE -> settings.share();
+            case RCLONE_CONFIG -> settings.rcloneConfig();
             case FENCE_AGENT -> settings.fenceAgent();
             case FENCE_OPTIONS -> settings.fenceOptionsFile();
             case FENCE_TIME -> settings.fenceTime().map(DurationText::format);
@@ -120,11 +130,22 @@ final class ArbiterKeys {
                 new ArbiterSettings(
                         kind,
                         gateway,
-                        path(SHARE),
+                        share(),
+                        path(RCLONE_CONFIG),
                         value(FENCE_AGENT),
                         path(FENCE_OPTIONS),
                         fenceTime(),
                         startAlone));
+    }
+
+    private Optional<String> share() {
+        return parse(
+                SHARE,
+                "not-from-root",
+                Phrase.of("write-share"),
+                text ->
+                        Optional.of(text)
+                                .filter(s -> s.startsWith("/") || ConfigSyntax.isRcloneRemote(s)));
     }
 
     private Optional<Duration> fenceTime() {

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param kind the arbiter
  * @param gateway the address to watch; empty for that of the default route
- * @param share the directory on the share
+ * @param share the directory on the share: an absolute path, or an rclone remote
+ * @param rcloneConfig the file that describes that remote; empty for the default
  * @param fenceAgent the name or path of the fence agent
  * @param fenceOptionsFile the file with the agent's options, which address the other node
  * @param fenceTime how long the fence device may take to power a host off; empty for the default
@@ -19,10 +20,16 @@ public record ArbiterSettings(
         Arbiter kind,
         Optional<String> gateway,
         Optional<String> share,
+        Optional<String> rcloneConfig,
         Optional<String> fenceAgent,
         Optional<String> fenceOptionsFile,
         Optional<Duration> fenceTime,
         Optional<Duration> startAloneAfter) {
+
+    /** Returns rclone's configuration file, as configured or by default. */
+    public String rcloneConfigInForce() {
+        return rcloneConfig.orElse("/etc/understudy/rclone.conf");
+    }
 
     /** Returns the fence device's time, as configured or by default. */
     public Duration fenceTimeInForce() {

@@ -73,6 +73,7 @@ public final class NodeFile {
                     "data.directory",
                     POSTGRESQL,
                     ArbiterKeys.SHARE,
+                    ArbiterKeys.RCLONE_CONFIG,
                     ArbiterKeys.FENCE_AGENT,
                     ArbiterKeys.FENCE_OPTIONS);
     private static final Pattern COMMENT = Pattern.compile("(.*?)\\s+#.*");

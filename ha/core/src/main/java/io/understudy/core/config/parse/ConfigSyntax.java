@@ -18,6 +18,14 @@ public final class ConfigSyntax {
         return InstanceName.isValid(value);
     }
 
+    /**
+     * Returns whether this is {@code NAME:PATH}. A remote that is defined in place would show its
+     * keys in the process list.
+     */
+    public static boolean isRcloneRemote(String value) {
+        return value.matches("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.+@ -]{0,99}:\\P{Cntrl}{0,900}");
+    }
+
     /** Returns the hint for an invalid node name. */
     public static Phrase nodeNameMend(String name) {
         String dashed = name.replace('_', '-');

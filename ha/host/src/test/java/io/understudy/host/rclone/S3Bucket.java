@@ -1,4 +1,4 @@
-package io.understudy.backup.cluster;
+package io.understudy.host.rclone;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A bucket of SeaweedFS on loopback, and a key that cannot delete in it. */
-final class S3Bucket implements AutoCloseable {
-    static final String REMOTE = "vault:backups/campus";
+public final class S3Bucket implements AutoCloseable {
+    public static final String REMOTE = "vault:backups/campus";
 
     private static final Path PROGRAM = Path.of("/opt/understudy-test-tools/servers/bin/weed");
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -32,7 +32,7 @@ final class S3Bucket implements AutoCloseable {
     private final Process server;
     private final String endpoint;
 
-    S3Bucket(Path directory) throws IOException {
+    public S3Bucket(Path directory) throws IOException {
         assumeTrue(Files.exists(PROGRAM), "there is no SeaweedFS; run bin/install-test-tools");
         Files.createDirectory(directory);
         List<String> command =
@@ -65,11 +65,17 @@ final class S3Bucket implements AutoCloseable {
     }
 
     /** Creates the bucket, and returns the key's configuration for rclone. */
-    String create() {
+    public String create() {
+        String configuration = createWritable();
+        denyReading("nothing");
+        return configuration;
+    }
+
+    /** As {@link #create}, but the key can delete. */
+    public String createWritable() {
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> put("", "").equals("200"));
-        denyReading("nothing");
         return """
                [vault]
                type = s3
@@ -82,7 +88,7 @@ final class S3Bucket implements AutoCloseable {
     }
 
     /** From now on, only the files that match these patterns cannot be read. */
-    void denyReading(String... patterns) {
+    public void denyReading(String... patterns) {
         String policy =
                 """
                 {"Version": "2012-10-17", "Statement": [
@@ -96,6 +102,10 @@ final class S3Bucket implements AutoCloseable {
                         .map(pattern -> "\"arn:aws:s3:::backups/campus/" + pattern + "\"")
                         .collect(Collectors.joining(", "));
         assertEquals("204", put("?policy=", policy.formatted(resources)));
+    }
+
+    public ProcessHandle process() {
+        return server.toHandle();
     }
 
     private String put(String query, String body) {
