@@ -31,8 +31,8 @@ public final class Headlines {
                             .why("why.two-serve")
                             .next("advice.both-active"),
                     new HeadlineRow("report-stale", ALARM, o -> o.stale().isPresent())
-                            .why("why.report-stale")
-                            .next("next.report-stale"),
+                            .why(o -> isOwnStale(o) ? "why.report-stale" : "why.report-missing")
+                            .next(o -> isOwnStale(o) ? "next.report-stale" : "next.report-missing"),
                     new HeadlineRow("move-blocked", ALARM, CastingSituations::diskBlocksMove)
                             .since("VOLUME_FAILED")
                             .why("casting.problem")
@@ -367,6 +367,13 @@ public final class Headlines {
                 .map(ClusterView.Action::kind)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /**
+     * Only a node itself knows that its checks hang: for any other, the network may be at fault.
+     */
+    private static boolean isOwnStale(Observed o) {
+        return o.stale().orElseThrow().equals(o.view().node());
     }
 
     /** Whether clients find nothing: nobody serves, or what failed is not tried again at once. */

@@ -158,6 +158,18 @@ class TwoServersTest {
     }
 
     @Test
+    void onlyANodeItselfSaysThatItsChecksHangAndNoneAdvisesAPowerOff() {
+        Seen stale = Seen.serving("alpha").staleReportOf("alpha");
+        Headline own = stale.headline(Map.of(), bothReady());
+        Headline peers = stale.from("beta").headline(Map.of(), bothReady());
+
+        assertEquals("why.report-stale", own.why().key());
+        assertEquals("why.report-missing", peers.why().key());
+        assertEquals("Check the disks and the load of alpha.", own.next().text());
+        assertTrue(peers.next().text().contains("Keep alpha running"), peers.next()::text);
+    }
+
+    @Test
     void differentArbitersAreBothNamed() {
         Headline headline = serving(together("OPERATOR", null, "SHARE")).headline();
         assertEquals("arbiters-differ", headline.situation());
