@@ -34,6 +34,7 @@ import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.Ticks;
 import io.understudy.node.status.AddressWatch;
 import io.understudy.node.status.HostFaults;
+import io.understudy.node.status.MtuCheck;
 import io.understudy.node.survey.SurveyMonitor;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
@@ -206,6 +207,11 @@ record HostSubsystem(
         checks.register("route-expiry", Duration.ofSeconds(30), publishing::slowWithdrawals);
         checks.register(
                 "links", CHECK_INTERVAL, () -> faults.links(cluster.peering().heartbeat().facts()));
+        MtuCheck mtu = new MtuCheck(cluster.peering().heartbeat());
+        checks.register(
+                "mtu",
+                MtuCheck.INTERVAL,
+                () -> mtu.check(cluster.peering().node(), AlarmSubsystem.onlinePeers(cluster)));
         checks.register(
                 "containers",
                 ContainerAlarms.INTERVAL,

@@ -4,6 +4,7 @@ import io.understudy.cluster.heartbeat.PeerTrack.Worth;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.peer.BlackHole;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.Path;
 import io.understudy.core.peer.PathFacts;
@@ -65,6 +66,7 @@ public final class Heartbeat implements AutoCloseable {
     private final long boot;
     private final Datagrams datagrams;
     private final Beats beats;
+    private final MtuProbes probes;
     private final Map<NodeName, PeerTrack> tracks = new ConcurrentSkipListMap<>();
 
     /** Includes former members, about which a caller with an older list may still ask. */
@@ -113,6 +115,7 @@ public final class Heartbeat implements AutoCloseable {
         this.datagrams = new Datagrams(node, now);
         this.beats =
                 new Beats(node, secret, version, boot, datagrams, nanoTime, this::portUnreachable);
+        this.probes = new MtuProbes(node, secret, boot, datagrams, tracks.values());
         for (NodeConfiguration.Member member : node.members()) {
             if (!member.name().equals(node.name())) {
                 watch(newTrack(member));
@@ -214,6 +217,21 @@ public final class Heartbeat implements AutoCloseable {
         beats.report(reportVersion);
     }
 
+    /**
+     * Looks for an MTU black hole on a path from now on, if the peer does so too. Any thread.
+     *
+     * @param mtu the largest packet that this host sends there unfragmented
+     */
+    public void probeMtu(NodeName peer, Path path, int mtu) {
+        errands.add(() -> probes.use(known.get(peer), path, mtu));
+    }
+
+    /** Returns the MTU black holes of a path, one for each direction that has one. Any thread. */
+    public List<BlackHole> blackHoles(NodeName peer, Path path) {
+        MtuTrack track = known.get(peer).path(path).mtu();
+        return track == null ? List.of() : track.found();
+    }
+
     /** Returns what is observed of every peer, by name. Any thread. */
     public List<PeerFacts> facts() {
         return tracks.values().stream().map(PeerTrack::facts).toList();
@@ -271,6 +289,7 @@ public final class Heartbeat implements AutoCloseable {
                     beatAll();
                     // Who answers a beat waits for the next one a little longer than its sender.
                     nextBeat = now + interval + (late < 0 ? interval / LATER : 0);
+                    probes.sendDue(now);
                 }
                 // Not a later reading: a pause since then must be noticed before silence is.
                 look(now);
@@ -324,6 +343,9 @@ public final class Heartbeat implements AutoCloseable {
     }
 
     private void received(Path path, InetAddress from) {
+        if (probes.take(buffer, path, from, nanoTime.getAsLong())) {
+            return;
+        }
         Beat beat = beats.decode(buffer);
         PeerTrack track = beat == null ? null : tracks.get(beat.from());
         if (track == null || !beat.to().equals(node.name()) || beat.path() != path) {

@@ -1,9 +1,11 @@
 package io.understudy.cluster.heartbeat;
 
 import io.understudy.core.node.NodeName;
+import io.understudy.core.peer.MtuSearch;
 import io.understudy.core.peer.Path;
 import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
@@ -106,6 +108,19 @@ final class HeartbeatSockets implements AutoCloseable {
                     peer,
                     path);
         }
+    }
+
+    /**
+     * Sends from the receiving socket. On the connected one, the ICMP error for a packet that is
+     * too large would fail the next heartbeat.
+     */
+    void sendProbe(NodeName peer, ByteBuffer datagram) throws IOException {
+        receiver.send(datagram, senders.get(peer).getRemoteAddress());
+    }
+
+    /** Returns the size of the IP and UDP headers. */
+    int headerBytes() {
+        return MtuSearch.headerBytes(own instanceof Inet6Address);
     }
 
     /** Says once that sending does not work; it is tried again with every beat. */

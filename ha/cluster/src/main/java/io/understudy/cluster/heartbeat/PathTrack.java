@@ -7,6 +7,7 @@ final class PathTrack {
     private long counter;
     private long beatAt;
     private long heardAt;
+    private volatile MtuTrack mtu;
 
     PathTrack(long now) {
         this.beatAt = now;
@@ -26,6 +27,15 @@ final class PathTrack {
     /** By this path the peer is heard, and hears us, as late as that. */
     void reached(long at) {
         heardAt = at;
+    }
+
+    void probe(MtuTrack track) {
+        mtu = track;
+    }
+
+    /** Null if the path's MTU is not probed. Any thread. */
+    MtuTrack mtu() {
+        return mtu;
     }
 
     ResponseTimes responses() {

@@ -39,6 +39,7 @@ final class CauseRules {
                     new Rule("STANDBY_DIFFERS", "not-in-sync", false),
                     new Rule("DATABASE_CONNECTIONS_EXHAUSTED", "DATABASE_DEGRADED", true),
                     new Rule("MAIN_LINK_LOST", "ADDRESS_UNHEARD", false),
+                    new Rule("MTU_BLACK_HOLE", "report-stale not-rejoined", false),
                     new Rule("PUBLISH_FAILED", "ADDRESS_NOT_ROUTED", true),
                     new Rule(
                             "ADDRESS_ELSEWHERE ADDRESS_ELSEWHERE_MEMBER",

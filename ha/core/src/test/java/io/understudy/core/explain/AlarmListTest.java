@@ -72,6 +72,14 @@ class AlarmListTest {
     }
 
     @Test
+    void anMtuBlackHoleIsTheCauseOfMissingReports() {
+        Seen seen = Seen.serving("alpha").from("beta").staleReportOf("alpha");
+        ClusterView view = listed(seen, Fault.of("MTU_BLACK_HOLE", Severity.ALARM));
+        assertEquals(List.of("MTU_BLACK_HOLE"), shown(view));
+        assertEquals("MTU_BLACK_HOLE", view.headline().situation());
+    }
+
+    @Test
     void maintenanceDoesNotConcealALostWitness() {
         Seen seen = Seen.serving("alpha").heldBy("ann", "new disk").lost("witness", "GONE");
         assertEquals(List.of("held", "not-redundant"), shown(listed(seen)));

@@ -28,6 +28,9 @@ public interface Sockets extends Library {
     /** See bind(2). */
     int bind(int socket, byte[] address, int length) throws LastErrorException;
 
+    /** See connect(2). */
+    int connect(int socket, byte[] address, int length) throws LastErrorException;
+
     /** See send(2). */
     int send(int socket, byte[] bytes, int length, int flags) throws LastErrorException;
 
@@ -40,6 +43,10 @@ public interface Sockets extends Library {
 
     /** See setsockopt(2). */
     int setsockopt(int socket, int level, int option, byte[] value, int length)
+            throws LastErrorException;
+
+    /** See getsockopt(2). */
+    int getsockopt(int socket, int level, int option, int[] value, int[] length)
             throws LastErrorException;
 
     /** See close(2). */

@@ -74,11 +74,11 @@ public final class Tickler implements AutoCloseable {
         }
     }
 
-    private static int family(Address address) {
+    static int family(Address address) {
         return address.isV6() ? Sockets.AF_INET6 : Sockets.AF_INET;
     }
 
-    private static byte[] socketAddress(Address address) {
+    static byte[] socketAddress(Address address) {
         return ByteBuffer.allocate(28)
                 .order(ByteOrder.nativeOrder())
                 .putShort((short) family(address))
