@@ -8,10 +8,18 @@ import java.util.Set;
 /** Decides which alarm is only the consequence of another. The rules have no cycles. */
 final class CauseRules {
 
-    /** Cause and consequence must agree in instance and node, as far as both have them. */
+    /**
+     * Cause and consequence must agree in instance and node, as far as both have them. A
+     * consequence is a code, or {@code CODE/object} for one object only.
+     */
     private record Rule(Set<String> causes, Set<String> consequences, boolean sameObject) {
         Rule(String causes, String consequences, boolean sameObject) {
             this(Set.of(causes.split(" ")), Set.of(consequences.split(" ")), sameObject);
+        }
+
+        boolean explains(AlarmKey key) {
+            return consequences.contains(key.code())
+                    || consequences.contains(key.code() + "/" + key.object());
         }
 
         boolean links(AlarmKey cause, AlarmKey consequence) {
@@ -39,7 +47,10 @@ final class CauseRules {
                     new Rule("STANDBY_DIFFERS", "not-in-sync", false),
                     new Rule("DATABASE_CONNECTIONS_EXHAUSTED", "DATABASE_DEGRADED", true),
                     new Rule("MAIN_LINK_LOST", "ADDRESS_UNHEARD", false),
-                    new Rule("MTU_BLACK_HOLE", "report-stale not-rejoined", false),
+                    new Rule(
+                            "MTU_BLACK_HOLE",
+                            "report-stale not-rejoined CHECK_FAILED/other-nodes",
+                            false),
                     new Rule("PUBLISH_FAILED", "ADDRESS_NOT_ROUTED", true),
                     new Rule(
                             "ADDRESS_ELSEWHERE ADDRESS_ELSEWHERE_MEMBER",
@@ -54,7 +65,7 @@ final class CauseRules {
     /** Returns the code of the cause. A warning never hides an alarm of higher severity. */
     static Optional<String> causeOf(Condition condition, Collection<Condition> all) {
         return RULES.stream()
-                .filter(rule -> rule.consequences().contains(condition.key().code()))
+                .filter(rule -> rule.explains(condition.key()))
                 .flatMap(rule -> all.stream().filter(c -> rule.links(c.key(), condition.key())))
                 .filter(cause -> cause.severity().compareTo(condition.severity()) >= 0)
                 .map(cause -> cause.key().code())

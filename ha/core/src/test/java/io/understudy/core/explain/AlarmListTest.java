@@ -74,9 +74,13 @@ class AlarmListTest {
     @Test
     void anMtuBlackHoleIsTheCauseOfMissingReports() {
         Seen seen = Seen.serving("alpha").from("beta").staleReportOf("alpha");
-        ClusterView view = listed(seen, Fault.of("MTU_BLACK_HOLE", Severity.ALARM));
+        Fault hole = Fault.of("MTU_BLACK_HOLE", Severity.ALARM);
+        ClusterView view = listed(seen, hole, warning("CHECK_FAILED").about("other-nodes"));
         assertEquals(List.of("MTU_BLACK_HOLE"), shown(view));
         assertEquals("MTU_BLACK_HOLE", view.headline().situation());
+        assertEquals(
+                List.of("MTU_BLACK_HOLE", "CHECK_FAILED"),
+                shown(listed(seen, hole, warning("CHECK_FAILED").about("guard"))));
     }
 
     @Test

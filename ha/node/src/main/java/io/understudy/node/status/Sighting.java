@@ -238,6 +238,11 @@ final class Sighting {
                 && seen(standby).filter(NodeReport.OfInstance::cannotPublish).isPresent()) {
             found.add("CANNOT_PUBLISH");
         }
+        if (instance.hasReplicatedData()
+                && active.filter(node -> !node.equals(self) && stale.test(node)).isPresent()) {
+            // The active node may have continued alone since its last report.
+            found.add("REPORT_STALE");
+        }
         if (standby.equals(self) && loop.isPresent()) {
             loop.get().obstacles().forEach(obstacle -> found.add(obstacle.name()));
             if (active.isPresent()) {

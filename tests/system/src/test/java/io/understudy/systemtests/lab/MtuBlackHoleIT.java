@@ -50,7 +50,7 @@ class MtuBlackHoleIT {
             for (String node : Layout.NODES) {
                 pair.await(
                         node + " misses the reports, and knows why",
-                        () -> has(pair, node, alarm -> CODE.equals(alarm.hiddenBy())));
+                        () -> has(pair, node, MtuBlackHoleIT::explainsMissingReports));
             }
             for (String node : Layout.NODES) {
                 String status = status(pair, node);
@@ -62,7 +62,8 @@ class MtuBlackHoleIT {
                                 "run on alpha: ping -M do -s 1472 10.77.0.2")) {
                     assertTrue(status.contains(text), status);
                 }
-                assertFalse(status.contains("hanging disk") || status.contains("power"), status);
+                assertFalse(status.contains("disks") || status.contains("power"), status);
+                assertTrue(status.contains(Layout.other(active) + " cannot take over"), status);
             }
 
             Layout.NODES.forEach(node -> nft(pair, node, "delete table ip hole"));
@@ -75,6 +76,10 @@ class MtuBlackHoleIT {
             }
             load.finish().assertGood();
         }
+    }
+
+    private static boolean explainsMissingReports(AlarmView alarm) {
+        return alarm.code().equals("report-stale") && CODE.equals(alarm.hiddenBy());
     }
 
     private static boolean has(LabPair pair, String node, Predicate<AlarmView> wanted) {
