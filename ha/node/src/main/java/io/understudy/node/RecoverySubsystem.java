@@ -3,6 +3,7 @@ package io.understudy.node;
 import io.understudy.cluster.member.Peering;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.host.guard.BootClock;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.LeftCopies;
@@ -51,6 +52,7 @@ record RecoverySubsystem(Recoveries recoveries, Maintenance maintenance, Request
                         executors.workers(),
                         executors.timer(),
                         context.nanos(),
+                        new BootClock()::suspendedNanos,
                         history.recorder(),
                         history.moves(),
                         operations,
@@ -61,6 +63,7 @@ record RecoverySubsystem(Recoveries recoveries, Maintenance maintenance, Request
                         onStopped);
         Recoveries recoveries = context.resources().add(new Recoveries(dependencies));
         peering.proof().fenceWhere(recoveries::wouldReplace);
+        peering.proof().notices().announce(recoveries::tenuresBeside);
         executors.every(GUARD_KEEPALIVE, host.guard()::alive);
         Seeds.serve(cluster.server(), recoveries::engine);
         host.instances()

@@ -25,7 +25,7 @@ final class DataLayerRules {
 
     /** They start a process that runs on, or whose input and output are streamed. */
     private static final String SUPERVISORS =
-            ".*\\.(TunnelProcess|DemoMember|NodeRole|WitnessRole|Sentinel|ReadySignal|Spawner|EjabberdFiles|ServerKeeper|ClientTools|ClientProgram|SupportCommand)";
+            ".*\\.(TunnelProcess|DemoMember|NodeRole|WitnessRole|Sentinel|SleepInhibitor|ReadySignal|Spawner|EjabberdFiles|ServerKeeper|ClientTools|ClientProgram|SupportCommand)";
 
     @ArchTest
     static final ArchRule ONLY_THE_REGISTRY_KNOWS_THE_ENGINES =

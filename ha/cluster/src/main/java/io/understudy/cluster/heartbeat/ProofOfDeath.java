@@ -78,6 +78,7 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
     private final LongSupplier nanoTime;
     private final ThreadPoolExecutor threads;
     private final Losses losses;
+    private final TakeoverNotices notices;
     private final Map<NodeName, Moment> confirmedByGuard = new ConcurrentHashMap<>();
     private volatile Predicate<NodeName> mayFence = peer -> false;
 
@@ -106,6 +107,7 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
         this.limit = limit;
         this.nanoTime = nanoTime;
         this.losses = new Losses(nanoTime);
+        this.notices = new TakeoverNotices(client, guardPort);
         this.threads = Threads.unqueued("understudy-proof-" + node.name(), THREADS);
         // Learned now, so that the first proof does not wait for it.
         SystemError.CONNECTION_REFUSED.text();
@@ -122,6 +124,11 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
      */
     public void fenceWhere(Predicate<NodeName> ready) {
         mayFence = Objects.requireNonNull(ready, "ready");
+    }
+
+    /** Returns the notices, which go with each question, and once more when a peer is heard. */
+    public TakeoverNotices notices() {
+        return notices;
     }
 
     /** Learns the addresses of new members. */
@@ -144,6 +151,7 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
     public void contactChanged(PeerFacts facts) {
         if (facts.contact() == Contact.HEARD) {
             losses.forget(facts.name());
+            notices.send(facts.name(), true);
         }
     }
 
@@ -153,7 +161,11 @@ public final class ProofOfDeath implements DeathProof, HeartbeatListener, AutoCl
         return soon(
                 peer,
                 answered -> {
-                    if (answered != Port.REFUSED && mayFence.test(peer)) {
+                    if (answered == Port.REFUSED) {
+                        return;
+                    }
+                    notices.send(peer, answered == Port.ACCEPTED);
+                    if (mayFence.test(peer)) {
                         fence(peer);
                     }
                 },

@@ -59,6 +59,16 @@ final class Lines implements AutoCloseable {
                 (target, known) -> known != null && isOfUse(known) ? known : opening(target));
     }
 
+    /** Opens a line for one call, and closes it when {@code call} is complete. */
+    CompletableFuture<Line> once(NodeName peer, String host, int port, CompletableFuture<?> call) {
+        return opening(new Target(peer, host, port))
+                .thenApply(
+                        line -> {
+                            var unused = call.whenComplete((answer, error) -> line.close());
+                            return line;
+                        });
+    }
+
     private static boolean isOfUse(CompletableFuture<Line> line) {
         return !line.isDone() || !line.isCompletedExceptionally() && line.join().isGood();
     }

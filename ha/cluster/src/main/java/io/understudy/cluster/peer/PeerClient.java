@@ -134,7 +134,7 @@ public final class PeerClient implements AutoCloseable {
     /** As {@link #call}, for a caller that must know whether a node or a witness has responded. */
     public <Q, R> CompletionStage<PeerResponse<R>> exchange(
             NodeName peer, PeerEndpoint<Q, R> endpoint, Q body, Duration limit) {
-        return send(peer, routes.calls(peer), peerPort, endpoint, body, limit);
+        return send(peer, routes.calls(peer), peerPort, endpoint, body, limit, false);
     }
 
     /**
@@ -181,7 +181,17 @@ public final class PeerClient implements AutoCloseable {
     /** Sends a call to another port of the peer's address, such as the guard's. */
     public <R> CompletionStage<R> callAt(
             NodeName peer, int port, PeerEndpoint<Void, R> endpoint, Duration limit) {
-        return send(peer, routes.main(peer), port, endpoint, null, limit)
+        return send(peer, routes.main(peer), port, endpoint, null, limit, false)
+                .thenApply(PeerResponse::body);
+    }
+
+    /**
+     * As {@link #callAt}, on a connection of its own. The shared one may be waiting for a host that
+     * was silent a moment ago.
+     */
+    public <Q, R> CompletionStage<R> callAnew(
+            NodeName peer, int port, PeerEndpoint<Q, R> endpoint, Q body, Duration limit) {
+        return send(peer, routes.main(peer), port, endpoint, body, limit, true)
                 .thenApply(PeerResponse::body);
     }
 
@@ -191,7 +201,8 @@ public final class PeerClient implements AutoCloseable {
             int port,
             PeerEndpoint<?, R> endpoint,
             Object body,
-            Duration limit) {
+            Duration limit,
+            boolean anew) {
         String path = endpoint.path();
         byte[] bytes = PeerJson.write(body);
         if (bytes.length > PeerServer.MAXIMUM_BODY) {
@@ -212,7 +223,7 @@ public final class PeerClient implements AutoCloseable {
                 hosts,
                 result,
                 host ->
-                        lines.to(peer, host, port)
+                        (anew ? lines.once(peer, host, port, result) : lines.to(peer, host, port))
                                 .thenCompose(
                                         line ->
                                                 line.ask(path, bytes, began, result)

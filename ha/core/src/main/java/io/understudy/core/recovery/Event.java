@@ -11,6 +11,7 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
 import io.understudy.text.Phrase;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,8 +48,11 @@ public sealed interface Event {
     /** The guard has renewed the lease without a gap, while this process stood still. */
     record GuardRenewed(Moment validUntil) implements Event {}
 
-    /** The guard has frozen the instance, because a renewal in this epoch reached it too late. */
+    /** The guard has ended the tenure of this epoch, before a renewal reached it. */
     record GuardFroze(Epoch epoch) implements Event {}
+
+    /** The host was suspended for so long, which the monotonic clock has not counted. */
+    record HostResumed(Duration suspended) implements Event {}
 
     /** The ledger may have lost a tenure: after a split, an operator's order or a lost disk. */
     record HistoryLost() implements Event {}

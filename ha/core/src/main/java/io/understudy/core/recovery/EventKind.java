@@ -18,6 +18,8 @@ public enum EventKind {
     GUARD_RENEWED(Event.GuardRenewed.class),
     /** The guard has frozen the instance. */
     GUARD_FROZE(Event.GuardFroze.class),
+    /** The host was suspended. */
+    HOST_RESUMED(Event.HostResumed.class),
     /** The ledger may have lost a tenure. */
     HISTORY_LOST(Event.HistoryLost.class),
     /** The casting vote is about to change. */

@@ -89,6 +89,13 @@ final class LeaseKeeping {
         }
     }
 
+    /** A lease has outlasted a suspend. The guard may have read a deadline from before it. */
+    static void resumed(Turn t) {
+        if (t.s.lease.held()) {
+            t.add(new Effect.Guard(t.s.lease.epoch(), Optional.of(t.s.lease.validUntil())));
+        }
+    }
+
     /** Ends the tenure at once if its time is over. */
     static void checkEnd(Turn t) {
         if (!t.s.lease.held() || t.s.phase == Phase.KILLING) {

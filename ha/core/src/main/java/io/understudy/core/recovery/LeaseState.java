@@ -157,6 +157,14 @@ final class LeaseState extends Situation.Part {
         }
     }
 
+    /** The voters' clocks have run for so long while this node's stood still. */
+    void suspended(Duration time, Moment now) {
+        validUntil = validUntil.minus(time);
+        renewedByGuard = Optional.empty();
+        leaseCall = leaseCall.map(call -> new Call(call.asked.minus(time), call.epoch, call.right));
+        askBy(now);
+    }
+
     /** Extends the right by one lease without the voters. */
     void extendBeyond(Moment now) {
         validUntil = now.plus(right);

@@ -43,6 +43,8 @@ public final class Recovery {
         }
         if (event instanceof Event.GuardRenewed renewed) {
             t.s.lease.guardRenewed(renewed.validUntil());
+        } else if (event instanceof Event.HostResumed resumed) {
+            t.s.lease.suspended(resumed.suspended(), now);
         }
         // The end of a lease goes before everything: after a pause of this process the first
         // event, whatever it is, must find out that the time is over.

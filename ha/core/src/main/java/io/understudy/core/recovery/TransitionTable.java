@@ -109,6 +109,11 @@ final class TransitionTable {
                 (t, e) -> Freezing.reported(t, (Event.GuardFroze) e));
         rows(
                 ALL,
+                EventKind.HOST_RESUMED,
+                "the suspend counts against the lease and an open request; ask the voters again",
+                (t, e) -> LeaseKeeping.resumed(t));
+        rows(
+                ALL,
                 EventKind.HISTORY_LOST,
                 "frozen processes must be killed",
                 (t, e) -> Freezing.historyLost(t));

@@ -42,7 +42,9 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>An instance that may be {@linkplain Freezer frozen} is frozen first. While the app server
- * stands still, the guard {@linkplain GuardRenewals renews} its leases for a limited time.
+ * stands still, the guard {@linkplain GuardRenewals renews} its leases for a limited time. The time
+ * of a suspend counts against a lease, and a peer that has taken over {@linkplain #supersede ends}
+ * it.
  *
  * <p>It also kills an app server that hangs past the end of a lease: at once if a peer asks for it,
  * and otherwise after {@link #HANG_LIMIT}.
@@ -62,6 +64,7 @@ public final class Guard implements AutoCloseable {
     private static final Duration HANG_LIMIT = Duration.ofSeconds(15);
 
     private final LongSupplier nanos;
+    private final LongSupplier suspendedNanos;
     private final long hangLimitMillis;
     private final RegistryWriter registry;
     private final ReentrantLock lock = new ReentrantLock();
@@ -77,6 +80,10 @@ public final class Guard implements AutoCloseable {
     private final Stillness stillness = new Stillness();
     private final GuardedEnclosures enclosures = new GuardedEnclosures();
     private final Map<InstanceName, Epoch> epochs = new HashMap<>();
+
+    /** Tenures that were ended here, until the app server has given them up too. */
+    private final Map<InstanceName, Epoch> revoked = new HashMap<>();
+
     private final GuardRenewals renewals = new GuardRenewals();
     private final Freezer freezer;
     private final Sentinel sentinel;
@@ -88,21 +95,31 @@ public final class Guard implements AutoCloseable {
     private boolean closed;
     private long lookedAt;
     private long roundAt;
+    private long suspended;
 
     /**
      * Starts the thread.
      *
      * @param nanos the host's monotonic clock, as {@link System#nanoTime()}
+     * @param suspendedNanos as {@link BootClock#suspendedNanos}
      * @param registry where the children are written down for the next launcher
      */
-    public Guard(LongSupplier nanos, Registry registry, PortGate ports) {
-        this(nanos, registry, ports, HANG_LIMIT);
+    public Guard(
+            LongSupplier nanos, LongSupplier suspendedNanos, Registry registry, PortGate ports) {
+        this(nanos, suspendedNanos, registry, ports, HANG_LIMIT);
     }
 
-    Guard(LongSupplier nanos, Registry registry, PortGate ports, Duration hangLimit) {
+    Guard(
+            LongSupplier nanos,
+            LongSupplier suspendedNanos,
+            Registry registry,
+            PortGate ports,
+            Duration hangLimit) {
         // The guard and its parts log while they hold the lock.
         QueuedHandler.install();
         this.nanos = nanos;
+        this.suspendedNanos = suspendedNanos;
+        this.suspended = suspendedNanos.getAsLong();
         this.hangLimitMillis = hangLimit.toMillis();
         this.sentinel = new Sentinel(registry.file());
         this.registry = new RegistryWriter(registry, sentinel);
@@ -213,12 +230,16 @@ public final class Guard implements AutoCloseable {
      * lease thaws them.
      *
      * @param validUntilNanos on the clock given at construction; 0: no lease
-     * @return whether the instance was frozen in this epoch, before the renewal arrived
+     * @return whether the instance was frozen or revoked in this epoch, before the renewal arrived
      */
     public boolean lease(InstanceName instance, Epoch epoch, long validUntilNanos) {
         return ask(
                 () -> {
-                    long now = nanos.getAsLong();
+                    long now = now();
+                    if (validUntilNanos != 0 && epoch.equals(revoked.get(instance))) {
+                        return true;
+                    }
+                    revoked.remove(instance);
                     if (leases.takeExpired(instance, now)) {
                         expire(instance, now);
                     }
@@ -251,6 +272,56 @@ public final class Guard implements AutoCloseable {
         }
     }
 
+    /**
+     * Ends each lease of an earlier epoch than a peer holds, as if it had run out. This host has
+     * stood still with all its clocks.
+     *
+     * @param peer who holds them, for the log
+     */
+    public void supersede(Map<InstanceName, Epoch> tenures, String peer) {
+        locked(() -> tenures.forEach((instance, epoch) -> supersede(instance, epoch, peer)));
+    }
+
+    private void supersede(InstanceName instance, Epoch later, String peer) {
+        long now = now();
+        if (leases.isValid(instance, now) && epochs.get(instance).isBefore(later)) {
+            revoke(instance, now, peer + " has taken over in epoch " + later);
+        }
+    }
+
+    /** Counts a suspend against the leases, and returns whether the app server has any. */
+    boolean checkLeases() {
+        return ask(
+                () -> {
+                    now();
+                    return !leases.isEmpty();
+                });
+    }
+
+    /** Returns the time, after any suspend since the last call has shortened the leases. */
+    private long now() {
+        long now = nanos.getAsLong();
+        long slept = suspendedNanos.getAsLong() - suspended;
+        if (slept > 0) {
+            suspended += slept;
+            // Their answers would count from before the suspend.
+            renewals.cancelAll();
+            leases.shorten(slept);
+            String why = "the host was suspended for " + slept / 1_000_000 + " ms";
+            leases.takeExpired(now).forEach(instance -> revoke(instance, now, why));
+            changed.ring();
+        }
+        return now;
+    }
+
+    /** The app server may not know yet, so its renewals in this epoch are refused. */
+    private void revoke(InstanceName instance, long now, String why) {
+        expire(instance, now);
+        leases.end(instance, now);
+        revoked.put(instance, epochs.get(instance));
+        LOG.log(System.Logger.Level.WARNING, "ended the lease of {0}: {1}", instance, why);
+    }
+
     /** Sets for how long an instance may stay frozen; with zero, the default, it is killed. */
     void freezeLimit(InstanceName instance, Duration limit) {
         locked(() -> freezer.setLimit(instance, limit));
@@ -260,7 +331,7 @@ public final class Guard implements AutoCloseable {
     FreezeStatus freeze(InstanceName instance) {
         return answer(
                 () -> {
-                    long now = nanos.getAsLong();
+                    long now = now();
                     if (leases.isValid(instance, now) || leases.takeExpired(instance, now)) {
                         expire(instance, now);
                     }
@@ -272,7 +343,7 @@ public final class Guard implements AutoCloseable {
 
     /** Lets a frozen instance run again; false if it is not frozen, or has no lease. */
     boolean thaw(InstanceName instance) {
-        return ask(() -> leases.isValid(instance, nanos.getAsLong()) && freezer.thaw(instance));
+        return ask(() -> leases.isValid(instance, now()) && freezer.thaw(instance));
     }
 
     /** Kills an instance's processes if they are frozen. */
@@ -304,7 +375,7 @@ public final class Guard implements AutoCloseable {
     public void renewed(LeaseRenewal.Answer answer) {
         locked(
                 () -> {
-                    long now = nanos.getAsLong();
+                    long now = now();
                     renewals.answered(answer, new Moment(now))
                             .forEach((instance, end) -> leases.renew(instance, end.nanos(), now));
                 });
@@ -312,7 +383,11 @@ public final class Guard implements AutoCloseable {
 
     /** Returns the deadlines that are later than the app server knows. */
     Map<InstanceName, Long> renewedDeadlines() {
-        return answer(leases::renewed);
+        return answer(
+                () -> {
+                    now();
+                    return leases.renewed();
+                });
     }
 
     /** Registers a child; a leased one of an instance without a valid lease is killed at once. */
@@ -485,6 +560,7 @@ public final class Guard implements AutoCloseable {
 
     private void abandon(String why) {
         leases.clear();
+        revoked.clear();
         renewals.cancelAll();
         freezer.abandon(why);
         stillness.reset();
@@ -498,7 +574,7 @@ public final class Guard implements AutoCloseable {
         try {
             long nextLook = nanos.getAsLong() + LOOK_NANOS;
             while (!closed) {
-                long now = lookedAt = nanos.getAsLong();
+                long now = lookedAt = now();
                 leases.takeExpired(now).forEach(instance -> expire(instance, now));
                 long frozenWait = freezer.check(now);
                 doomExpired(now);

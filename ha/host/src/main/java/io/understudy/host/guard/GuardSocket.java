@@ -66,7 +66,8 @@ import java.util.stream.Stream;
  *
  * The guard answers a new connection with {@code ready} and {@link #VERSION}, {@code look} with the
  * lines of a {@link WireReport}, and a command that has an ID with {@code answer ID TEXT}. It
- * answers {@code lease} with {@code frozen INSTANCE EPOCH} if that came too late.
+ * answers {@code lease} with {@code frozen INSTANCE EPOCH} if that came too late, or if the guard
+ * has ended that tenure itself.
  */
 public final class GuardSocket implements AutoCloseable {
 

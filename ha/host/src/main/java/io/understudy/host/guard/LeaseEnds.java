@@ -52,6 +52,19 @@ public final class LeaseEnds {
         }
     }
 
+    /** Has a lease run out now, without a report by {@link #takeExpired}. */
+    void end(InstanceName instance, long now) {
+        leases.put(instance, now);
+        renewed.remove(instance);
+        expired.add(instance);
+    }
+
+    /** Makes every deadline earlier by time that the clock has not counted. */
+    void shorten(long nanos) {
+        leases.replaceAll((instance, until) -> until - nanos);
+        renewed.replaceAll((instance, until) -> until - nanos);
+    }
+
     Map<InstanceName, Long> renewed() {
         return Map.copyOf(renewed);
     }

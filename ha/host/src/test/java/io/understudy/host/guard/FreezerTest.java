@@ -68,6 +68,7 @@ class FreezerTest {
         guard =
                 new Guard(
                         System::nanoTime,
+                        () -> 0,
                         new Registry(directory.resolve("processes")),
                         HostPorts.open("test", System::nanoTime));
         socket = new GuardSocket(guard, directory.resolve("guard.sock"), System::nanoTime);

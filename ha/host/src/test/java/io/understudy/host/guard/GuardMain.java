@@ -28,7 +28,11 @@ final class GuardMain {
                         .toList();
         Registry registry = new Registry(Path.of(arguments[0]));
         try (Guard guard =
-                new Guard(System::nanoTime, registry, HostPorts.open("test", System::nanoTime))) {
+                new Guard(
+                        System::nanoTime,
+                        () -> 0,
+                        registry,
+                        HostPorts.open("test", System::nanoTime))) {
             // The sentinel waits for the app server to end.
             guard.jvmStarted(ProcessId.of(ProcessHandle.current().pid()).orElseThrow());
             System.out.println("gate=" + guard.heardOnTheWire("").gate());

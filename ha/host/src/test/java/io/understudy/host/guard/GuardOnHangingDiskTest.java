@@ -41,6 +41,7 @@ class GuardOnHangingDiskTest {
         Guard guard =
                 new Guard(
                         System::nanoTime,
+                        () -> 0,
                         new Registry(disk.resolve("processes")),
                         HostPorts.open("test", System::nanoTime));
         try {

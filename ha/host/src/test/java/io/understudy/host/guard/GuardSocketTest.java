@@ -45,6 +45,7 @@ class GuardSocketTest {
         guard =
                 new Guard(
                         clock,
+                        () -> 0,
                         new Registry(directory.resolve("processes")),
                         HostPorts.open("test", clock));
         socket = new GuardSocket(guard, directory.resolve("guard.sock"), clock);

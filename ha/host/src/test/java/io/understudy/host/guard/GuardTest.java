@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.lease.Epoch;
 import io.understudy.host.port.HostPorts;
 import io.understudy.host.process.ChildKind;
 import io.understudy.os.process.ProcessId;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +42,7 @@ class GuardTest {
 
     @TempDir private Path directory;
     private final PausableClock clock = new PausableClock();
+    private final AtomicLong suspended = new AtomicLong(TimeUnit.HOURS.toNanos(8));
     private Guard guard;
     private final List<Process> started = new ArrayList<>();
 
@@ -48,6 +51,7 @@ class GuardTest {
         guard =
                 new Guard(
                         clock,
+                        suspended::get,
                         new Registry(directory.resolve("processes")),
                         HostPorts.open("test", clock));
     }
@@ -124,6 +128,49 @@ class GuardTest {
     }
 
     @Test
+    void aSuspendEndsTheLeasesThatItOutlastsAndShortensTheOthers() throws Exception {
+        clock.pause();
+        long minute = TimeUnit.MINUTES.toNanos(1);
+        guard.lease(NMS, new Epoch(3), clock.getAsLong() + minute);
+        guard.lease(RADIUS, new Epoch(3), clock.getAsLong() + 3 * minute);
+        Process over = sleep();
+        Process shortened = sleep();
+        guard.child(NMS, id(over), ChildKind.LEASED);
+        guard.child(RADIUS, id(shortened), ChildKind.LEASED);
+        SuspendMonitor monitor = new SuspendMonitor(guard, new BootClock(), serving -> {});
+        try (monitor) {
+            assertFalse(over.waitFor(200, TimeUnit.MILLISECONDS), "an earlier suspend counted");
+
+            long resumed = System.nanoTime();
+            suspended.addAndGet(2 * minute);
+
+            assertTrue(over.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+            Timing.recordSince("guard kills after a suspend", resumed, CHALLENGE);
+            assertFalse(shortened.waitFor(200, TimeUnit.MILLISECONDS));
+            clock.advance(Duration.ofMinutes(1));
+            guard.noted(() -> {});
+            assertTrue(shortened.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+        }
+    }
+
+    @Test
+    void aRenewalFromBeforeASuspendIsRefusedAndTheNextTenureIsNot() throws Exception {
+        long until = clock.getAsLong() + TimeUnit.MINUTES.toNanos(1);
+        assertFalse(guard.lease(NMS, new Epoch(3), until));
+        suspended.addAndGet(TimeUnit.MINUTES.toNanos(2));
+
+        assertTrue(guard.lease(NMS, new Epoch(3), until + 1));
+        Process late = sleep();
+        guard.child(NMS, id(late), ChildKind.LEASED);
+        assertTrue(late.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+
+        assertFalse(guard.lease(NMS, new Epoch(4), until));
+        Process next = sleep();
+        guard.child(NMS, id(next), ChildKind.LEASED);
+        assertFalse(next.waitFor(200, TimeUnit.MILLISECONDS));
+    }
+
+    @Test
     void killsAtOnceWithoutALease() throws Exception {
         Process child = sleep();
         guard.child(NMS, id(child), ChildKind.LEASED);
@@ -185,6 +232,7 @@ class GuardTest {
         guard =
                 new Guard(
                         clock,
+                        () -> 0,
                         new Registry(directory.resolve("processes")),
                         HostPorts.open("test", clock),
                         hangLimit);

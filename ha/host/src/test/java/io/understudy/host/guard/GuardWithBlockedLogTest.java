@@ -47,6 +47,7 @@ class GuardWithBlockedLogTest {
             Guard guard =
                     new Guard(
                             System::nanoTime,
+                            () -> 0,
                             new Registry(Path.of(arguments[0])),
                             HostPorts.open("blocked-log", System::nanoTime));
             Thread filler = new Thread(() -> System.err.print("x".repeat(2_000_000)));

@@ -46,6 +46,7 @@ class GuardedGroupTest {
     private Guard guard() {
         return new Guard(
                 System::nanoTime,
+                () -> 0,
                 new Registry(directory.resolve("processes")),
                 HostPorts.open("test", System::nanoTime));
     }

@@ -35,6 +35,7 @@ class GuardedMarkTest {
         guard =
                 new Guard(
                         System::nanoTime,
+                        () -> 0,
                         new Registry(directory.resolve("processes")),
                         HostPorts.open("test", System::nanoTime));
     }

@@ -60,6 +60,9 @@ public final class InstanceLoop implements AutoCloseable {
     private boolean closed;
     private volatile boolean toldFree;
 
+    /** The host's total time of suspends that the situation has taken into account. */
+    private volatile long suspended;
+
     /**
      * @param all the loops of this node, this one included
      */
@@ -74,6 +77,7 @@ public final class InstanceLoop implements AutoCloseable {
         this.parts = parts;
         this.recovery = new Recovery(settings);
         this.situation = Situation.begin(all.begun());
+        this.suspended = around.suspendedNanos().getAsLong();
         this.timing = new MoveTiming(this, around.peering().heartbeat());
         this.lane =
                 new Lane(
@@ -174,8 +178,9 @@ public final class InstanceLoop implements AutoCloseable {
 
     /** Returns whether this node may and does serve now. */
     public boolean active() {
+        Moment now = nowWithSuspend();
         Situation s = situation;
-        return s.phase() == Phase.ACTIVE && s.validUntil().isAfter(now());
+        return s.phase() == Phase.ACTIVE && s.validUntil().isAfter(now);
     }
 
     public void settings(Settings settings) {
@@ -212,13 +217,25 @@ public final class InstanceLoop implements AutoCloseable {
         return new Moment(around.nanos().getAsLong());
     }
 
+    /** Adds a suspend that no decision has seen yet. To be read before the situation. */
+    private Moment nowWithSuspend() {
+        long seen = suspended;
+        return now().plus(Duration.ofNanos(around.suspendedNanos().getAsLong() - seen));
+    }
+
     private boolean leaseHolds() {
-        return situation.held() && situation.validUntil().isAfter(now());
+        Moment now = nowWithSuspend();
+        return situation.held() && situation.validUntil().isAfter(now);
     }
 
     private void decide(Event event) {
         if (closed) {
             return;
+        }
+        long total = around.suspendedNanos().getAsLong();
+        if (total > suspended) {
+            decide(new Event.HostResumed(Duration.ofNanos(total - suspended)), now());
+            suspended = total;
         }
         Moment now = now();
         if (situation.held() && !now.isBefore(situation.validUntil())) {

@@ -22,6 +22,7 @@ import io.understudy.core.recovery.OperatorAction;
 import io.understudy.core.recovery.Phase;
 import io.understudy.core.recovery.Refusal;
 import io.understudy.core.recovery.Settings;
+import io.understudy.core.recovery.Situation;
 import io.understudy.core.recovery.TakeoverRehearsal;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
@@ -90,6 +91,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
             ExecutorService workers,
             ScheduledExecutorService timer,
             LongSupplier nanos,
+            LongSupplier suspendedNanos,
             DecisionRecorder recorder,
             Moves moves,
             Operations operations,
@@ -388,6 +390,20 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
             any |= holds;
         }
         return any;
+    }
+
+    /** Returns the epochs in which this node serves, on record, what {@code peer} might hold. */
+    public Map<InstanceName, Epoch> tenuresBeside(NodeName peer) {
+        Map<InstanceName, Epoch> tenures = new HashMap<>();
+        eachWith(
+                peer,
+                loop -> {
+                    Situation s = loop.situation();
+                    if (s.phase() == Phase.ACTIVATING || s.phase() == Phase.ACTIVE) {
+                        tenures.put(loop.settings().instance(), s.epoch());
+                    }
+                });
+        return tenures;
     }
 
     private void reported(Report report) {

@@ -12,9 +12,11 @@ import io.understudy.cluster.votes.RenewalSender;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.host.address.HostAddresses;
+import io.understudy.host.guard.BootClock;
 import io.understudy.host.guard.Guard;
 import io.understudy.host.guard.GuardSocket;
 import io.understudy.host.guard.Registry;
+import io.understudy.host.guard.SuspendMonitor;
 import io.understudy.host.log.QueuedHandler;
 import io.understudy.host.log.QueuedOutput;
 import io.understudy.host.port.HostGate;
@@ -23,6 +25,7 @@ import io.understudy.host.port.PortGate;
 import io.understudy.host.process.LeaseGate;
 import io.understudy.host.systemd.OwnUnit;
 import io.understudy.host.systemd.ServiceManager;
+import io.understudy.host.systemd.SleepInhibitor;
 import io.understudy.os.files.ReleaseCache;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
@@ -35,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Runs a node or a witness in the foreground until a signal ends it: holds the data directory,
@@ -100,10 +104,12 @@ final class Launcher {
                             ? new PayaraMicro(setup, distribution, data, archives.server())
                             : PayaraServer.open(payara, setup, distribution, data, console);
             PortGate ports = HostPorts.open(setup.node().name().value(), System::nanoTime);
-            Guard guard = new Guard(System::nanoTime, registry, ports);
+            BootClock bootClock = new BootClock();
+            Guard guard = new Guard(System::nanoTime, bootClock::suspendedNanos, registry, ports);
             // Closed after the guard: a refused connection tells peers that nothing runs here.
             open.add(GuardPort.open(setup, guard));
             open.add(guard);
+            open.add(new SuspendMonitor(guard, bootClock, sleepInhibitor(setup, manner)));
             GuardSocket socket =
                     open.add(
                             new GuardSocket(
@@ -123,6 +129,15 @@ final class Launcher {
         } finally {
             closeAll();
         }
+    }
+
+    /** A demo leaves its laptop free to sleep. */
+    private Consumer<Boolean> sleepInhibitor(NodeSetup setup, Manner manner) {
+        if (manner.ofDemo()) {
+            return serving -> {};
+        }
+        String why = console.messages().text("node.inhibits-sleep", setup.node().name());
+        return new SleepInhibitor(why, console.environment(), System::nanoTime)::hold;
     }
 
     /** A node that ran without this port before an upgrade still starts. */
