@@ -67,6 +67,7 @@ public final class Heartbeat implements AutoCloseable {
     private final Datagrams datagrams;
     private final Beats beats;
     private final MtuProbes probes;
+    private final PeerPauses pauses;
     private final Map<NodeName, PeerTrack> tracks = new ConcurrentSkipListMap<>();
 
     /** Includes former members, about which a caller with an older list may still ask. */
@@ -109,6 +110,7 @@ public final class Heartbeat implements AutoCloseable {
         this.version = version;
         this.timers = timers;
         this.proof = proof;
+        this.pauses = new PeerPauses(timers.heartbeatInterval());
         this.nanoTime = nanoTime;
         this.boot = new SecureRandom().nextLong() | 1;
         long now = nanoTime.getAsLong();
@@ -383,6 +385,8 @@ public final class Heartbeat implements AutoCloseable {
             tell(l -> l.versionDiffers(peer, beat.version()));
         }
         tellContact(track);
+        pauses.heard(peer, beat.boot(), beat.counter(), tracks.size(), now)
+                .ifPresent(pause -> tell(l -> l.paused(pause)));
         if (before == null || before.report() != beat.report()) {
             tell(l -> l.reportChanged(peer, beat.boot(), beat.report()));
         }

@@ -2,6 +2,7 @@ package io.understudy.cluster.heartbeat;
 
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.PathFacts;
+import io.understudy.core.peer.Pause;
 import io.understudy.core.peer.PeerFacts;
 
 /** Hears what a {@link Heartbeat} notices. Called on its thread: must return at once. */
@@ -18,6 +19,9 @@ public interface HeartbeatListener {
 
     /** Something else is known of one of the two paths to a peer since now. */
     default void pathChanged(PeerFacts facts, PathFacts path) {}
+
+    /** A peer that is heard again had stood still. Told a moment after its contact has changed. */
+    default void paused(Pause pause) {}
 
     /** A peer wants attention: something about its state changed. */
     default void nudged(NodeName peer) {}

@@ -16,6 +16,9 @@ final class Aftermath {
     /** This node may notice a failure only after the move that it caused has begun. */
     private static final long NOTICED_MILLIS = 10_000;
 
+    /** Snapshots are often taken at night. */
+    private static final long PAUSE_SHOWN_MILLIS = TimeUnit.DAYS.toMillis(1);
+
     private Aftermath() {}
 
     /** Returns the key of a more exact cause of the last move than the ledger's reason. */
@@ -26,6 +29,9 @@ final class Aftermath {
         if (failedService(o).isPresent()) {
             return Optional.of("why.service-moved");
         }
+        if (movedByPause(o)) {
+            return Optional.of("why.node-paused");
+        }
         Long hung = o.age(Observed.HUNG + o.other());
         Long moved = o.age("FAILOVER_ACTIVE");
         boolean afterHang =
@@ -34,6 +40,32 @@ final class Aftermath {
                         && moved != null
                         && Math.abs(moved - hung) < RESTART_MILLIS;
         return afterHang ? Optional.of("why.node-hung") : Optional.empty();
+    }
+
+    private static boolean movedByPause(Observed o) {
+        return o.pause()
+                .map(pause -> o.age(pause.code()))
+                .filter(age -> age < o.ages().getOrDefault("TAKING_OVER", Long.MAX_VALUE))
+                .isPresent();
+    }
+
+    /**
+     * Returns the key of a next step, or its variant that advises a longer lease: for a day after a
+     * failover by a pause, and for as long as the instance stays away because of it.
+     */
+    static String orLongerLease(Observed o, String key) {
+        boolean advised =
+                o.pause()
+                        .filter(pause -> pause.isOpen(o.group().timers()))
+                        .map(pause -> o.age(pause.code()))
+                        .filter(age -> age < PAUSE_SHOWN_MILLIS || (o.away() && movedByPause(o)))
+                        .isPresent();
+        if (!advised) {
+            return key;
+        }
+        return key.equals("next.waits-for-fallback")
+                ? "next.longer-lease-then-failback"
+                : "next.longer-lease";
     }
 
     /** Returns the service that caused the last move, if only one had failed before it. */

@@ -57,6 +57,8 @@ final class HeadlineValues {
         o.unsteady().ifPresent(s -> values.put("service", s.name()));
         values.putAll(LostMember.secondVoter(o));
         Aftermath.failedService(o).ifPresent(name -> values.put("failed", name));
+        o.pause().ifPresent(pause -> values.putAll(pause.details()));
+        values.put("group", o.group().name());
         Aftermath.database(o).ifPresent(name -> values.put("database", name));
         Aftermath.minutesSinceOutage(o).ifPresent(minutes -> values.put("minutes", minutes));
         o.unsteady().ifPresent(s -> values.put("times", String.valueOf(o.endings(s.name()))));

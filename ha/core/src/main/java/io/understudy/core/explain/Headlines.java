@@ -313,12 +313,12 @@ public final class Headlines {
                                     o -> o.away() && o.stopped("FALL_BACK", "FALLBACK_HEALTHY"))
                             .since("FAILOVER_ACTIVE")
                             .why(Headlines::moved)
-                            .next("next.fallback-soon"),
+                            .next(o -> Aftermath.orLongerLease(o, "next.fallback-soon")),
                     new HeadlineRow("waits-for-fallback", AWAY, Observed::away)
                             .what(o -> coldOr(o, "what.waits-for-fallback"))
                             .since("FAILOVER_ACTIVE")
                             .why(Headlines::moved)
-                            .next("next.waits-for-fallback")
+                            .next(o -> Aftermath.orLongerLease(o, "next.waits-for-fallback"))
                             .remedy(o -> offered(o, OperatorAction.FALLBACK)),
                     new HeadlineRow("normal", GOOD, o -> true)
                             .what(
@@ -332,7 +332,7 @@ public final class Headlines {
                                             CastingSituations.needsOperator(o)
                                                     ? "risk.OPERATOR"
                                                     : whyNormal(o))
-                            .next("advice.normal"));
+                            .next(o -> Aftermath.orLongerLease(o, "advice.normal")));
 
     private Headlines() {}
 

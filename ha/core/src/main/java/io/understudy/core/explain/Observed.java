@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param unserved milliseconds since a node served the instance last; null: one does, or never did
  * @param changes the changes of its configuration, newest first
  * @param stoppedBy who last asked to stop each service, by service name
+ * @param pause the advice on the latest failover that a pause has caused
  * @param traits what else the instance's configuration says
  */
 public record Observed(
@@ -32,6 +33,7 @@ public record Observed(
         Long unserved,
         List<PartChange> changes,
         Map<String, String> stoppedBy,
+        Optional<PauseAdvice> pause,
         InstanceTraits traits) {
 
     /** In place of an event's code: for how long the member lost last has not been heard. */
@@ -83,6 +85,7 @@ public record Observed(
                 unserved,
                 changes,
                 stoppedBy,
+                pause,
                 traits);
     }
 

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ final class Seen {
     private String reason;
     private final List<PartChange> changed = new ArrayList<>();
     private Map<String, String> stoppedBy = Map.of();
+    private Optional<PauseAdvice> pause = Optional.empty();
     private String protection = "SYNCHRONOUS";
 
     private List<String> inSync = List.of("alpha", "beta");
@@ -129,6 +131,11 @@ final class Seen {
 
     Seen withoutWitness(CastingView vote) {
         casting = vote;
+        return this;
+    }
+
+    Seen afterPause(Optional<PauseAdvice> told) {
+        pause = told;
         return this;
     }
 
@@ -547,6 +554,7 @@ final class Seen {
                 unserved,
                 changed,
                 stoppedBy,
+                pause,
                 new InstanceTraits(onBoth, asynchronous));
     }
 

@@ -136,7 +136,16 @@ final class SimulatedView {
                         List.of());
         InstanceTraits traits = new InstanceTraits(Set.of(), false);
         return new Observed(
-                view, group, instance, "normal", words, Map.of(), null, List.of(), Map.of(),
+                view,
+                group,
+                instance,
+                "normal",
+                words,
+                Map.of(),
+                null,
+                List.of(),
+                Map.of(),
+                Optional.empty(),
                 traits);
     }
 

@@ -6,6 +6,7 @@ import io.understudy.core.address.Confirmation;
 import io.understudy.core.address.WireReport;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration;
+import io.understudy.core.explain.PauseAdvice;
 import io.understudy.core.hold.Hold;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.move.Move;
@@ -257,6 +258,11 @@ public final class Happenings implements HeartbeatListener, VolumeListener, Even
                         "to", to.truncatedTo(ChronoUnit.SECONDS).toString(),
                         "seconds", Long.toString(Duration.between(from, to).toSeconds()),
                         "cause", cause.orElse("OFF")));
+    }
+
+    /** Tells that a pause has caused a failover. */
+    public void paused(InstanceName instance, PauseAdvice advice) {
+        append(instance, advice.code(), "WARNING", advice.details());
     }
 
     public void hookFailed(InstanceConfiguration instance, String hook, Phrase why) {

@@ -2,12 +2,14 @@ package io.understudy.node.recovery;
 
 import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.core.config.database.DatabaseConfiguration;
+import io.understudy.core.explain.PauseAdvice;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Lease;
 import io.understudy.core.lease.RenewalOrder;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.peer.Pause;
 import io.understudy.core.recovery.Decision;
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
@@ -46,6 +48,9 @@ public final class InstanceLoop implements AutoCloseable {
 
     private static final Duration FAILED_READS_APART = Duration.ofMillis(25);
 
+    /** A peer that returns as its lease ends has a head start, and may be replaced after that. */
+    private static final Duration TAKEOVER_AFTER_PAUSE = Duration.ofSeconds(3);
+
     private final InstanceName instance;
     private final Recoveries.Surroundings around;
     private final Recoveries all;
@@ -59,6 +64,9 @@ public final class InstanceLoop implements AutoCloseable {
     private volatile Optional<Phrase> trouble = Optional.empty();
     private boolean closed;
     private volatile boolean toldFree;
+
+    /** When this node last began a tenure that the peer had not handed over. */
+    private Optional<Moment> tookOver = Optional.empty();
 
     /** The host's total time of suspends that the situation has taken into account. */
     private volatile long suspended;
@@ -270,9 +278,37 @@ public final class InstanceLoop implements AutoCloseable {
         if (situation.phase() == Phase.ACTIVE && before.phase() != Phase.ACTIVE) {
             all.observe(instance);
         }
+        if (before.phase() == Phase.CLAIMING
+                && situation.phase() == Phase.ACTIVATING
+                && before.ledger().filter(this::isPeersOwn).isPresent()) {
+            tookOver = Optional.of(now);
+        }
         if (ReportMaker.isNews(before, situation)) {
             all.changed();
         }
+    }
+
+    private boolean isPeersOwn(LedgerEntry entry) {
+        return entry.assigned().equals(settings().peer()) && !entry.parked();
+    }
+
+    /** Tells of a failover that this pause of the peer has caused, if there was one. */
+    void peerPaused(Pause pause) {
+        around.decisions()
+                .run(() -> around.decisions().after(TAKEOVER_AFTER_PAUSE, () -> blame(pause)));
+    }
+
+    private void blame(Pause pause) {
+        if (tookOver.filter(pause.since()::isBefore).isEmpty()) {
+            return;
+        }
+        PauseAdvice.of(pause, settings().timers())
+                .ifPresent(
+                        advice -> {
+                            tookOver = Optional.empty();
+                            around.decisions()
+                                    .carryOut(() -> around.happenings().paused(instance, advice));
+                        });
     }
 
     /** Lease and guard are told at once; all else follows in its order on another thread. */

@@ -15,6 +15,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PathFacts;
 import io.understudy.core.peer.PathState;
+import io.understudy.core.peer.Pause;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.record.Recorded;
 import io.understudy.core.recovery.Event;
@@ -349,6 +350,11 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
                     facts.name(),
                     loop -> around.workers().execute(() -> loop.parts().pathChanged(path)));
         }
+    }
+
+    @Override
+    public void paused(Pause pause) {
+        eachWith(pause.member(), loop -> loop.peerPaused(pause));
     }
 
     @Override

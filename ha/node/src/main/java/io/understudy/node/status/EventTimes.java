@@ -1,11 +1,13 @@
 package io.understudy.node.status;
 
+import io.understudy.core.explain.PauseAdvice;
 import io.understudy.core.view.EventView;
 import io.understudy.node.face.Events;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** When the newest event of each code was, about each instance or about none. */
 public final class EventTimes {
@@ -16,6 +18,7 @@ public final class EventTimes {
 
     private final Map<String, Map<String, Instant>> newest = new HashMap<>();
     private final Map<String, Map<String, String>> stoppedBy = new HashMap<>();
+    private final Map<String, PauseAdvice> pauses = new HashMap<>();
 
     /** Takes an event; those of an operator's request also by what was asked for. */
     public synchronized void happened(EventView event) {
@@ -25,6 +28,10 @@ public final class EventTimes {
                         instance -> new HashMap<>());
         Instant time = OffsetDateTime.parse(event.time()).toInstant();
         codes.put(event.code(), time);
+        if (event.code().equals(PauseAdvice.AVOIDABLE)
+                || event.code().equals(PauseAdvice.TOO_LONG)) {
+            pauses.put(event.instance(), new PauseAdvice(event.code(), event.details()));
+        }
         String asked = event.details() == null ? null : event.details().get("operation");
         if (asked != null) {
             codes.put(event.code() + ":" + asked.split(" ")[0], time);
@@ -41,6 +48,11 @@ public final class EventTimes {
     /** Returns who last asked to stop each service of an instance, by service name. */
     synchronized Map<String, String> stoppedBy(String instance) {
         return Map.copyOf(stoppedBy.getOrDefault(instance, Map.of()));
+    }
+
+    /** Returns the advice on the latest failover of an instance that a pause has caused. */
+    synchronized Optional<PauseAdvice> pause(String instance) {
+        return Optional.ofNullable(pauses.get(instance));
     }
 
     /** Takes what was logged before this process began. */

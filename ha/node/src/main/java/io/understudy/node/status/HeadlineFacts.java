@@ -87,6 +87,7 @@ public final class HeadlineFacts {
                                                 .orElse(null),
                                         changes.of(name),
                                         events.stoppedBy(instance.name()),
+                                        events.pause(instance.name()),
                                         sighting.traits())));
         Headline headline = all.get(0);
         if (Gravity.valueOf(headline.gravity()).compareTo(Gravity.BUSY) < 0) {

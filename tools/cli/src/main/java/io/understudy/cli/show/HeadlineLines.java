@@ -157,6 +157,7 @@ public final class HeadlineLines {
             wrapped(
                     0,
                     WITHOUT_STANDBY_OR_SERVICE.contains(headline.situation())
+                                    || "next.longer-lease".equals(headline.next().key())
                             ? words.sentence(headline.next())
                             : words.text("status.next-nothing"),
                     style::good);
