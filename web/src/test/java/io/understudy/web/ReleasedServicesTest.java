@@ -63,14 +63,15 @@ class ReleasedServicesTest {
     private static final String LOOPBACK = "127.0.0.1";
 
     /**
-     * The port is another, an editor's version need not outlast a dump, and the fake node has none
-     * of the accounts that hold roles.
+     * The port is another, an editor's version need not outlast a dump or an upgrade, and the fake
+     * node has none of the accounts that hold roles.
      */
     private static final Map<String, List<String>> CHANGED_FIELDS =
             Map.of(
                     "licences/address", List.of("url"),
                     "aaa/devices", List.of("version"),
                     "aaa/device-groups", List.of("version"),
+                    "devices", List.of("editVersion"),
                     "presence/users", List.of("version"),
                     "licences/accounts/1", List.of("people", "peopleVersion"));
 
@@ -143,7 +144,7 @@ class ReleasedServicesTest {
     }
 
     private boolean hasDevices() {
-        return release == ReleasedData.V0_3_FIRST;
+        return release != V0_3;
     }
 
     private Path token() {
