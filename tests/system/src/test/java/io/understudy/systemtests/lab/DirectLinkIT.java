@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("system")
 @Order(21)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(LabExtension.OnPayara.class)
+@ExtendWith(LabExtension.class)
 @Tag("slow")
 class DirectLinkIT {
 

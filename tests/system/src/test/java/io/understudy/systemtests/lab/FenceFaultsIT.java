@@ -8,6 +8,6 @@ import org.junit.jupiter.api.Order;
 class FenceFaultsIT extends PairFaults {
 
     FenceFaultsIT() {
-        super(LabArbiter.FENCE, NodeServer.PAYARA);
+        super(LabArbiter.FENCE, NodeServer.PLAIN);
     }
 }
