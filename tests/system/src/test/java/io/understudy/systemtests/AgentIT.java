@@ -95,7 +95,7 @@ class AgentIT {
                 "root".equals(System.getProperty("user.name"))
                         && Host.controlGroups().filter(Files::isWritable).isPresent(),
                 "agents and units need root and control groups of version 2");
-        cluster = Cluster.make(NodeServer.PAYARA);
+        cluster = Cluster.make();
         try {
             // Nobody else on this host sleeps for so long.
             String number = "4" + ProcessHandle.current().pid() + System.nanoTime() % 1_000;
