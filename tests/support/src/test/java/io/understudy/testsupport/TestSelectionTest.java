@@ -27,7 +27,7 @@ class TestSelectionTest {
     private static final Set<String> TAGS =
             Set.of("system servers full slow safety release campaign simulator".split(" "));
 
-    private static final long ROUTINE_CPU_MINUTES = 290;
+    private static final long ROUTINE_CPU_MINUTES = 281;
 
     private static final List<Source> SOURCES = new ArrayList<>();
 
