@@ -28,7 +28,7 @@ import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,9 +41,6 @@ record CastingSubsystem(
         QuorumLedger ledger,
         Happenings events)
         implements MembershipHost {
-
-    /** The wait at start-up that comes with the timer profile {@code classic}. */
-    private static final Duration CLASSIC_START_ALONE_AFTER = Duration.ofMinutes(2);
 
     /** These obstacles may pass by themselves, or as soon as there is a majority. */
     private static final Set<Obstacle> TEMPORARY =
@@ -69,8 +66,7 @@ record CastingSubsystem(
             Recoveries recoveries,
             Happenings events)
             throws IOException {
-        Arbiters arbiters =
-                new Arbiters(context.data(), cluster.peering(), cluster.configurations()::groups);
+        Arbiters arbiters = new Arbiters(context.data(), cluster.peering());
         CastingSubsystem host =
                 new CastingSubsystem(
                         nodeFile.name(), arbiters, recoveries, cluster.peering().ledger(), events);
@@ -85,7 +81,6 @@ record CastingSubsystem(
         MembershipService membership =
                 context.resources().add(new MembershipService(nodeFile, quorums));
         membership.start();
-        context.checks().register("arbiter-subnets", Duration.ofSeconds(30), arbiters::faults);
         return new WitnessRequests(
                 membership,
                 new WitnessChanges(nodeFile, membership, quorums),
@@ -99,13 +94,13 @@ record CastingSubsystem(
                 settings,
                 arbiters.open(node, generation),
                 this::couldServe,
+                this::shortestLease,
                 name ->
                         recoveries
                                 .loop(name)
                                 .filter(InstanceLoop::awaitsRecordOfFailover)
                                 .isPresent(),
-                this::postToAll,
-                () -> startAloneAfter(settings));
+                this::postToAll);
     }
 
     @Override
@@ -156,15 +151,10 @@ record CastingSubsystem(
                 .orElse(true);
     }
 
-    /** A timer profile does not weaken an arbiter that rules splits out. */
-    private Optional<Duration> startAloneAfter(ArbiterSettings settings) {
-        Collection<InstanceLoop> loops = recoveries.loops().values();
-        boolean classic =
-                settings.kind() == Arbiter.GATEWAY
-                        && !loops.isEmpty()
-                        && loops.stream()
-                                .allMatch(loop -> loop.settings().timers().equals(Timers.CLASSIC));
-        return settings.startAloneAfter()
-                .or(() -> classic ? Optional.of(CLASSIC_START_ALONE_AFTER) : Optional.empty());
+    private Duration shortestLease() {
+        return recoveries.loops().values().stream()
+                .map(loop -> loop.settings().timers().lease())
+                .min(Comparator.naturalOrder())
+                .orElse(Timers.USUAL_PAIR_LEASE);
     }
 }

@@ -144,6 +144,7 @@ record HostSubsystem(
                         volumes,
                         jdbc,
                         addresses::soon,
+                        cluster.casting()::whyUnreachable,
                         events::hookFailed,
                         served,
                         new FileReplication(

@@ -37,6 +37,7 @@ public class WitnessResource {
             String name,
             String castingVote,
             String gateway,
+            String gatewayTokens,
             String share,
             String fenceAgent,
             String fenceOptionsFile) {}
@@ -96,6 +97,7 @@ public class WitnessResource {
         Map<String, String> keys = new HashMap<>();
         keys.put("cluster.casting-vote", body.castingVote());
         keys.put("cluster.gateway", body.gateway());
+        keys.put("cluster.gateway-tokens", body.gatewayTokens());
         keys.put("cluster.share", body.share());
         keys.put("cluster.fence-agent", body.fenceAgent());
         keys.put("cluster.fence-options-file", body.fenceOptionsFile());

@@ -15666,6 +15666,10 @@ components:
           type:
           - "string"
           - "null"
+        gatewayTokens:
+          type:
+          - "string"
+          - "null"
         share:
           type:
           - "string"

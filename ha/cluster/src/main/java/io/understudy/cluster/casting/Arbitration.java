@@ -1,25 +1,32 @@
 package io.understudy.cluster.casting;
 
-import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
+import io.understudy.core.casting.GatewayFacts;
+import io.understudy.core.casting.GatewayListener;
+import io.understudy.core.casting.TokenStep;
 import io.understudy.text.Phrase;
 import java.util.Optional;
 
 /** Access to the configured arbiter and to the gateway. */
 public interface Arbitration extends AutoCloseable {
 
-    /**
-     * Returns the gateway's present run of answers; empty while it is lost. An arbiter that needs
-     * no gateway returns an endless run if there is none. Does not block.
-     */
-    Optional<AnswerStreak> gateway();
+    /** Starts reporting what the gateway sends. Call it once. */
+    void listen(GatewayListener listener);
 
     /**
-     * Asks for the casting vote. Blocks within a limit; one call at a time.
-     *
-     * @param probeAddresses whether a virtual address of the other node that answers prevents it
+     * Returns what is known of the gateway. An arbiter that needs none has an endless run of
+     * answers if there is none. Does not block.
      */
-    ArbiterAnswer ask(long term, boolean probeAddresses);
+    GatewayFacts gateway();
+
+    /** Pings the gateway without waiting for the interval. Does not block. */
+    void ping();
+
+    /** Sends a step's frames at once, unless the device has changed. Does not block. */
+    void send(String device, TokenStep step);
+
+    /** Asks the share or the fence device for the vote. Blocks within a limit; one at a time. */
+    ArbiterAnswer ask(long term);
 
     /** Restores the arbiter's record that this node has the term's vote. Blocks within a limit. */
     void hold(long term);

@@ -4,7 +4,6 @@ import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.recovery.Event;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -15,16 +14,16 @@ import java.util.function.Supplier;
  *
  * @param arbitration closed when the casting vote stops
  * @param couldServe whether this node would start an instance if it had a majority
+ * @param lease the shortest lease of its instances
  * @param failingOver whether an instance has failed here and waits for the ledger to record its
  *     move
  * @param instances takes an event for every instance, before what it announces takes effect; must
  *     not block
- * @param startAloneAfter how long a node that has started waits for the other; empty: for ever
  */
 public record CastingHost(
         ArbiterSettings settings,
         Arbitration arbitration,
         BooleanSupplier couldServe,
+        Supplier<Duration> lease,
         Predicate<InstanceName> failingOver,
-        Consumer<Event> instances,
-        Supplier<Optional<Duration>> startAloneAfter) {}
+        Consumer<Event> instances) {}

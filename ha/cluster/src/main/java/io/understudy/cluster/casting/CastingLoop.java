@@ -8,14 +8,19 @@ import io.understudy.cluster.register.Quorum;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.core.casting.ArbiterAnswer;
-import io.understudy.core.casting.ArbiterRequest;
 import io.understudy.core.casting.CastingFacts;
 import io.understudy.core.casting.CastingMember;
 import io.understudy.core.casting.CastingRecord;
 import io.understudy.core.casting.CastingRole;
 import io.understudy.core.casting.CastingStatus;
+import io.understudy.core.casting.GatewayFacts;
+import io.understudy.core.casting.GatewayListener;
 import io.understudy.core.casting.OrderResult;
 import io.understudy.core.casting.SplitResult;
+import io.understudy.core.casting.TokenReply;
+import io.understudy.core.casting.TokenRequest;
+import io.understudy.core.casting.TokenStatus;
+import io.understudy.core.casting.TokenStep;
 import io.understudy.core.casting.Transition;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.lease.LeaseQuorum;
@@ -27,6 +32,7 @@ import io.understudy.core.time.Moment;
 import io.understudy.os.threads.Loop;
 import io.understudy.text.Phrase;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -37,18 +43,23 @@ import java.util.function.Predicate;
  * Runs a {@link CastingMember}. Disk writes and arbiter requests have their own threads and never
  * hold this object's lock, so a node whose disk or share hangs still reports its status.
  */
-final class CastingLoop {
+final class CastingLoop implements GatewayListener {
 
     static final PeerEndpoint<CastingRecord, CastingStatus> STATUS =
             PeerEndpoint.call("/casting/status", CastingRecord.class, CastingStatus.class);
 
+    static final PeerEndpoint<TokenRequest, Void> ARM =
+            PeerEndpoint.call("/casting/arm", TokenRequest.class, Void.class);
+
     private static final System.Logger LOG = System.getLogger(CastingLoop.class.getName());
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(180);
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(600);
     private static final Duration HOLD_INTERVAL = Duration.ofSeconds(5);
     private static final Duration ORDER_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration GIVE_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration STORE_LIMIT = Duration.ofSeconds(3);
+
+    /** Until a heartbeat is overdue, the instances need not be asked whether they could start. */
+    private static final Duration QUIET = Duration.ofMillis(150);
 
     private final NodeConfiguration node;
     private final NodeName peer;
@@ -72,8 +83,11 @@ final class CastingLoop {
 
     private volatile Optional<Moment> storingSince = Optional.empty();
     private volatile Optional<Phrase> diskError = Optional.empty();
+    private volatile boolean unreachable;
     private Moment nextPoll = now();
+    private Optional<String> device = Optional.empty();
     private boolean polling;
+    private boolean arming;
     private boolean askingLauncher;
     private boolean closed;
 
@@ -106,13 +120,40 @@ final class CastingLoop {
                         node.voters(),
                         host.settings().kind(),
                         content.record(),
-                        facts());
+                        facts(),
+                        new SecureRandom()::nextLong);
     }
 
     synchronized void start() {
         applyQuorum();
-        timer.runEvery(CastingMember.TICK, () -> step(() -> {}));
+        host.arbitration().listen(this);
+        timer.run(this::tick);
         arbiter.runEvery(HOLD_INTERVAL, this::hold);
+    }
+
+    private synchronized void tick() {
+        timer.runAfter(member.tick(), this::tick);
+        step(() -> {});
+    }
+
+    @Override
+    public void pinged() {
+        step(() -> {});
+    }
+
+    @Override
+    public void replied(TokenReply reply) {
+        step(() -> member.received(reply));
+    }
+
+    @Override
+    public void queried() {
+        step(member::tokenQueried);
+    }
+
+    /** Takes the other node's request to ping from its token. */
+    void arm(TokenRequest request) {
+        step(() -> member.received(request));
     }
 
     private static Moment now() {
@@ -123,15 +164,20 @@ final class CastingLoop {
         PeerFacts beats = peering.heartbeat().facts(peer);
         Optional<Moment> lastBeat =
                 beats.contact() == Contact.HEARD ? Optional.of(beats.lastBeat()) : Optional.empty();
+        GatewayFacts gateway = host.arbitration().gateway();
+        device = gateway.device();
+        Moment now = now();
+        boolean quiet = lastBeat.filter(beat -> now.isBefore(beat.plus(QUIET))).isEmpty();
         return new CastingFacts(
-                now(),
-                host.arbitration().gateway(),
+                now,
+                gateway,
                 lastBeat,
                 beats.mainLost(),
                 leases.summary(peer),
-                lastBeat.isEmpty() && host.couldServe().getAsBoolean(),
+                host.lease().get(),
+                quiet && host.couldServe().getAsBoolean(),
                 host.settings().fenceTimeInForce(),
-                lastBeat.isEmpty() ? host.startAloneAfter().get() : Optional.empty());
+                host.settings().startAloneAfter());
     }
 
     /** Passes an input to the member, and begins whatever is due afterwards. */
@@ -150,10 +196,34 @@ final class CastingLoop {
         }
         if (peering.suffrage().barred().isEmpty()) {
             member.nextTransition().ifPresent(this::begin);
-            member.nextRequest().ifPresent(request -> arbiter.run(() -> ask(request)));
+            member.nextRequest().ifPresent(term -> arbiter.run(() -> ask(term)));
+            member.nextTokenSteps().forEach(this::send);
+            if (member.awaitsPing()) {
+                host.arbitration().ping();
+            }
             poll();
         }
+        unreachable = member.isUnreachable();
         notifyAll();
+    }
+
+    /** As {@link CastingMember#isUnreachable}, without the lock. */
+    boolean isUnreachable() {
+        return unreachable;
+    }
+
+    /** Frames leave under the lock, which keeps them in order. */
+    private void send(TokenStep step) {
+        if (step.kind() != TokenStep.Kind.ASK_PEER) {
+            host.arbitration().send(device.orElseThrow(), step);
+        } else if (!arming) {
+            arming = true;
+            TokenRequest request =
+                    new TokenRequest(member.record().term(), device.orElseThrow(), step.number());
+            peering.client()
+                    .call(peer, ARM, request, POLL_TIMEOUT)
+                    .whenComplete((none, error) -> timer.run(() -> step(() -> arming = false)));
+        }
     }
 
     private void begin(Transition transition) {
@@ -175,7 +245,7 @@ final class CastingLoop {
             return;
         }
         polling = true;
-        nextPoll = requested.plus(POLL_INTERVAL);
+        nextPoll = requested.plus(member.pollInterval());
         peering.client()
                 .call(peer, STATUS, member.record(), POLL_TIMEOUT)
                 .whenComplete(
@@ -319,19 +389,15 @@ final class CastingLoop {
         }
     }
 
-    private void ask(ArbiterRequest request) {
-        ArbiterAnswer answer = answerTo(request);
-        LOG.log(
-                System.Logger.Level.INFO,
-                "The arbiter''s answer for term {0}: {1}",
-                request.term(),
-                answer);
+    private void ask(long term) {
+        ArbiterAnswer answer = answerTo(term);
+        LOG.log(System.Logger.Level.INFO, "The arbiter''s answer for term {0}: {1}", term, answer);
         step(() -> member.answered(answer));
     }
 
-    private ArbiterAnswer answerTo(ArbiterRequest request) {
+    private ArbiterAnswer answerTo(long term) {
         try {
-            return host.arbitration().ask(request.term(), request.probeAddresses());
+            return host.arbitration().ask(term);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "The arbiter cannot be asked", e);
             return ArbiterAnswer.UNAVAILABLE;
@@ -352,9 +418,23 @@ final class CastingLoop {
                 Optional.ofNullable(lastTogether),
                 host.settings(),
                 lastAnswer,
-                diskProblem().or(() -> failure).or(host.arbitration()::problem),
-                member.mayAsk(),
-                host.startAloneAfter().get());
+                diskProblem()
+                        .or(() -> failure)
+                        .or(host.arbitration()::problem)
+                        .or(this::armingProblem),
+                member.mayAsk());
+    }
+
+    private Optional<Phrase> armingProblem() {
+        if (!member.failsToArm()) {
+            return Optional.empty();
+        }
+        String ours = device.orElse("-");
+        String theirs = lastAnswer.map(CastingStatus::tokens).map(TokenStatus::device).orElse(ours);
+        return Optional.of(
+                ours.equals(theirs)
+                        ? Phrase.of("heard.arbiter.not-armed", peer)
+                        : Phrase.of("heard.arbiter.devices-differ", ours, peer, theirs));
     }
 
     synchronized OrderResult order() {

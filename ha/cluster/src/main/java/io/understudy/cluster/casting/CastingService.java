@@ -48,6 +48,13 @@ public final class CastingService implements AutoCloseable {
                                 loop.orElseThrow(() -> new PeerRefusal(idle))
                                         .polled(request.body()));
         peering.server()
+                .handle(
+                        CastingLoop.ARM,
+                        request -> {
+                            loop.orElseThrow(() -> new PeerRefusal(idle)).arm(request.body());
+                            return null;
+                        });
+        peering.server()
                 .handleChannel(
                         RegisterTransfer.CHANNEL,
                         channel ->
@@ -94,6 +101,12 @@ public final class CastingService implements AutoCloseable {
     /** Returns the present state; empty in a cluster with three voters. */
     public Optional<CastingState> state() {
         return loop.map(CastingLoop::state);
+    }
+
+    /** Returns why clients cannot reach this node, if they can the other one. Does not block. */
+    public Optional<Phrase> whyUnreachable() {
+        return loop.filter(CastingLoop::isUnreachable)
+                .map(running -> Phrase.of("heard.unreachable", peering.node().name()));
     }
 
     /** Takes the vote because an operator has declared the other node off. Blocks up to 5 s. */

@@ -4,7 +4,6 @@ import io.understudy.core.casting.CastingRecord;
 import io.understudy.core.casting.CastingStatus;
 import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.text.Phrase;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,7 +16,6 @@ import java.util.Optional;
  * @param peer the other node's status, while it answers
  * @param problem why the arbiter is unusable, or why the last transition failed
  * @param mayAsk whether this node could take the vote without an operator
- * @param startAloneAfter as it is in force
  */
 public record CastingState(
         CastingRecord record,
@@ -26,5 +24,4 @@ public record CastingState(
         ArbiterSettings settings,
         Optional<CastingStatus> peer,
         Optional<Phrase> problem,
-        boolean mayAsk,
-        Optional<Duration> startAloneAfter) {}
+        boolean mayAsk) {}

@@ -5,15 +5,12 @@ import io.understudy.cluster.member.NodeFileAddresses;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.testing.TestNodes;
 import io.understudy.cluster.votes.LeaseVotes;
-import io.understudy.core.casting.AnswerStreak;
-import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.casting.CastingRecord;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
-import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,11 +60,11 @@ final class PairMember implements SplitListener {
                 node,
                 new CastingHost(
                         node.arbiter().orElseThrow(),
-                        new NoArbiter(),
+                        new NoArbiter(new Moment(System.nanoTime()), Optional.empty()),
                         () -> true,
+                        () -> Timers.USUAL_PAIR_LEASE,
                         instance -> false,
-                        event -> {},
-                        Optional::empty));
+                        event -> {}));
         peering.followAddresses(new NodeFileAddresses(nodeFile, Map.of()));
         peering.start();
         leases.start();
@@ -106,30 +103,5 @@ final class PairMember implements SplitListener {
     @Override
     public void lost(SettledSplit split) {
         splits.add(split);
-    }
-
-    private static final class NoArbiter implements Arbitration {
-        private final Moment opened = new Moment(System.nanoTime());
-
-        @Override
-        public Optional<AnswerStreak> gateway() {
-            return Optional.of(new AnswerStreak(opened, new Moment(System.nanoTime())));
-        }
-
-        @Override
-        public ArbiterAnswer ask(long term, boolean probeAddresses) {
-            return ArbiterAnswer.UNAVAILABLE;
-        }
-
-        @Override
-        public void hold(long term) {}
-
-        @Override
-        public Optional<Phrase> problem() {
-            return Optional.empty();
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -7,17 +7,15 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.understudy.cluster.casting.Arbitration;
 import io.understudy.cluster.casting.CastingFile;
 import io.understudy.cluster.casting.CastingHost;
 import io.understudy.cluster.casting.CastingService;
+import io.understudy.cluster.casting.NoArbiter;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.testing.TestNodes;
 import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.cluster.witness.Witness;
-import io.understudy.core.casting.AnswerStreak;
-import io.understudy.core.casting.ArbiterAnswer;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.membership.MembershipPhase;
@@ -157,9 +155,9 @@ class WitnessChangesTest {
                     node.arbiter().orElseThrow(),
                     new NoArbiter(new Moment(System.nanoTime()), Optional.empty()),
                     () -> true,
+                    () -> Timers.USUAL_PAIR_LEASE,
                     instance -> false,
-                    event -> {},
-                    Optional::empty);
+                    event -> {});
         }
 
         @Override
@@ -181,23 +179,5 @@ class WitnessChangesTest {
             quorums.leases().close();
             peering.close();
         }
-    }
-
-    private record NoArbiter(Moment opened, Optional<Phrase> problem) implements Arbitration {
-        @Override
-        public Optional<AnswerStreak> gateway() {
-            return Optional.of(new AnswerStreak(opened, new Moment(System.nanoTime())));
-        }
-
-        @Override
-        public ArbiterAnswer ask(long term, boolean probeAddresses) {
-            return ArbiterAnswer.UNAVAILABLE;
-        }
-
-        @Override
-        public void hold(long term) {}
-
-        @Override
-        public void close() {}
     }
 }

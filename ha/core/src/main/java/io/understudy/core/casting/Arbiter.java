@@ -1,11 +1,12 @@
 package io.understudy.core.casting;
 
+import io.understudy.core.timing.Timer;
 import io.understudy.core.timing.Timers;
 import java.time.Duration;
 
 /** Decides which of two nodes may take the casting vote when they lose contact. */
 public enum Arbiter {
-    /** A node that has reached the gateway all along takes the vote. A split is possible. */
+    /** The node that takes the other's token in one device's neighbour table takes the vote. */
     GATEWAY,
     /** The node that creates the term's file on a share takes the vote. */
     SHARE,
@@ -21,23 +22,10 @@ public enum Arbiter {
 
     /** Returns the lease of a pair whose timers ask for one that is too short. */
     public Duration leastLease(Duration fenceTime) {
-        return this == FENCE
-                ? otherDelay(fenceTime).plus(fenceTime).plusSeconds(5)
-                : Timers.USUAL_PAIR_LEASE;
-    }
-
-    /** Returns the silence after which the keeper asks. */
-    Duration keeperDelay() {
-        return Duration.ofSeconds(this == FENCE ? 5 : 1);
-    }
-
-    /** Returns the silence after which the other node asks, if it serves: the keeper is done. */
-    Duration otherDelay(Duration fenceTime) {
-        return keeperDelay().plus(this == FENCE ? fenceTime : Duration.ofMillis(600));
-    }
-
-    /** Returns the longest pause of a node that its peer cannot have acted on. */
-    Duration longestPause(boolean keeper) {
-        return Duration.ofMillis(this == FENCE ? 3_000 : keeper ? 1_300 : 800);
+        return switch (this) {
+            case GATEWAY -> Timer.LEASE.least();
+            case SHARE, OPERATOR -> Timers.USUAL_PAIR_LEASE;
+            case FENCE -> fenceTime.multipliedBy(2).plusSeconds(10);
+        };
     }
 }

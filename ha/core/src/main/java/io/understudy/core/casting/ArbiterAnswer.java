@@ -6,8 +6,6 @@ public enum ArbiterAnswer {
     GRANTED,
     /** The other node has won this term. */
     DENIED,
-    /** A virtual address of the other node still answers. */
-    PEER_SERVES,
     /** The arbiter failed or did not answer. */
     UNAVAILABLE
 }

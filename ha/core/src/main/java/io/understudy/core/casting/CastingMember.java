@@ -11,14 +11,17 @@ import io.understudy.core.time.Moment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /**
  * One node's side of the casting vote. The caller passes in observations at least every {@link
- * #TICK}, polls the other node's status, and carries out transitions and arbiter requests, at most
- * one of each at a time. Not thread-safe.
+ * #tick}, polls the other node's status, sends the steps of the token vote, and carries out
+ * transitions and arbiter requests, at most one of each at a time. Not thread-safe.
  */
 public final class CastingMember {
 
+    /** The longest {@link #tick}. */
     public static final Duration TICK = Duration.ofMillis(50);
 
     /** Half of the shortest delay before a request: "ready" holds for the other half. */
@@ -26,6 +29,9 @@ public final class CastingMember {
 
     /** A move needs the ledger, so the keeper follows only after this long. */
     private static final Duration KEEPER_FOLLOWS_AFTER = Duration.ofSeconds(1);
+
+    /** A shorter loss of the gateway is not worth a failover. */
+    private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(2);
 
     private static final Duration JUST_RETURNED = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofMillis(200);
@@ -37,17 +43,21 @@ public final class CastingMember {
     private final CastingRules rules;
     private final CastingVote vote;
     private final PeerTracker peer;
+    private final TokenVote tokens;
+    private final ArbiterFallback fallback = new ArbiterFallback();
 
     private CastingRecord record;
     private CastingFacts facts;
     private Optional<Transition> writing = Optional.empty();
     private Optional<Transition> queued = Optional.empty();
-    private Optional<ArbiterRequest> request = Optional.empty();
+    private OptionalLong request = OptionalLong.empty();
+    private Optional<Moment> dueSince = Optional.empty();
     private Moment nextRequest;
     private Moment nextWrite;
     private Moment nextJoin;
     private Moment idleSince;
     private Moment servedAt;
+    private Moment reachableAt;
     private boolean needsNewTerm;
     private boolean failedWithoutGateway;
     private boolean diskFailed;
@@ -56,14 +66,16 @@ public final class CastingMember {
     /**
      * @param nodes both nodes, in the order of {@code cluster.members}
      * @param record as it is on disk
+     * @param random supplies the numbers that pings carry
      */
     public CastingMember(
             NodeName self,
             List<NodeName> nodes,
             Arbiter configured,
             CastingRecord record,
-            CastingFacts facts) {
-        this(self, nodes, configured, record, facts, CastingRules.STANDARD);
+            CastingFacts facts,
+            LongSupplier random) {
+        this(self, nodes, configured, record, facts, random, CastingRules.STANDARD);
     }
 
     CastingMember(
@@ -72,13 +84,15 @@ public final class CastingMember {
             Arbiter configured,
             CastingRecord record,
             CastingFacts facts,
+            LongSupplier random,
             CastingRules rules) {
         boolean first = nodes.get(0).equals(self);
         this.self = self;
         this.configured = configured;
         this.rules = rules;
         this.vote = new CastingVote(self, nodes.get(first ? 1 : 0), first, rules);
-        this.peer = new PeerTracker(facts.now(), rules);
+        this.peer = new PeerTracker(facts.now());
+        this.tokens = new TokenVote(record, facts.now(), random, rules);
         this.record = record;
         this.facts = facts;
         this.nextRequest = facts.now();
@@ -86,6 +100,7 @@ public final class CastingMember {
         this.nextJoin = facts.now();
         this.idleSince = facts.now();
         this.servedAt = facts.now();
+        this.reachableAt = facts.now();
         // The previous process may have won this term and ended before it could record that.
         this.needsNewTerm = true;
     }
@@ -93,13 +108,41 @@ public final class CastingMember {
     /** Takes the present observations. All other methods act on the last ones. */
     public void observe(CastingFacts present) {
         facts = present;
-        peer.observe(facts, record.arbiter(), isKeeper());
+        peer.observe(facts, schedule().longestTick(isKeeper()), isKeeper());
+        tokens.observe(facts.now(), facts.gateway().device());
+        fallback.observe(facts.now(), tokens.isArmed(), record, peerStatus());
+        if (hasGateway() || peerStatus().filter(CastingStatus::gateway).isEmpty()) {
+            reachableAt = facts.now();
+        }
         if (facts.leases().serving()) {
             servedAt = facts.now();
         }
         if (facts.leases().serving() || peerStatus().filter(CastingStatus::serving).isEmpty()) {
             idleSince = facts.now();
         }
+        dueSince =
+                usesTokens() && isTurn()
+                        ? dueSince.or(() -> Optional.of(facts.now()))
+                        : Optional.empty();
+    }
+
+    /** The fallback to {@code operator} keeps the times that fit the gateway's short lease. */
+    private ArbiterSchedule schedule() {
+        return new ArbiterSchedule(usesTokens() ? configured : record.arbiter(), facts);
+    }
+
+    private boolean usesTokens() {
+        return configured == Arbiter.GATEWAY;
+    }
+
+    /** Returns the longest time until the next observation. */
+    public Duration tick() {
+        return schedule().tick();
+    }
+
+    /** Returns the time between two polls of the other node. */
+    public Duration pollInterval() {
+        return schedule().pollInterval();
     }
 
     public CastingRecord record() {
@@ -122,27 +165,77 @@ public final class CastingMember {
     }
 
     private CastingStatus status() {
-        boolean taking =
-                request.isPresent()
-                        || queued.isPresent()
-                        || writing.filter(t -> t.next().role() == ALONE).isPresent();
+        boolean taking = isTaking();
         boolean ready =
                 record.role() == TOGETHER
                         && rules.isReady(taking || absence().compareTo(READY_WITHIN) >= 0);
         return new CastingStatus(
                 record,
-                configured,
+                usesTokens() ? fallback.arbiter() : configured,
                 ready,
                 facts.leases().serving(),
                 facts.leases().backed(),
-                facts.gateway().isPresent(),
+                hasGateway(),
                 isWithdrawn() && !taking,
-                needsNewTerm);
+                needsNewTerm,
+                usesTokens() ? new TokenStatus(facts.gateway().device().orElse(null)) : null);
+    }
+
+    private boolean isTaking() {
+        return request.isPresent()
+                || queued.isPresent()
+                || tokens.isTaking()
+                || writing.filter(t -> t.next().role() == ALONE).isPresent();
+    }
+
+    private boolean hasGateway() {
+        return facts.gateway().isReached(facts.now());
+    }
+
+    /** Returns whether the gateway has stopped answering this node, but not the other one. */
+    public boolean isUnreachable() {
+        return facts.now().isAfter(reachableAt.plus(UNREACHABLE_AFTER));
     }
 
     /** Takes the answer to a poll that was sent at {@code requested}. */
     public void received(CastingStatus status, Moment requested) {
         peer.received(status, record, requested, facts.now());
+        if (status.tokens() != null && status.record().equals(record)) {
+            tokens.arm();
+        }
+    }
+
+    /** Takes the device's reply to a ping from a token. */
+    public void received(TokenReply reply) {
+        tokens.received(reply);
+    }
+
+    /** Takes the other node's request to arm it. */
+    public void received(TokenRequest theirs) {
+        if (writing.isEmpty() && queued.isEmpty()) {
+            tokens.requested(theirs);
+        }
+    }
+
+    /** Notes that the device has asked by ARP who has this node's token. */
+    public void tokenQueried() {
+        tokens.queried();
+    }
+
+    /** Returns what the token vote sends now, in order. */
+    public List<TokenStep> nextTokenSteps() {
+        tokens.vote(record.arbiter() == Arbiter.GATEWAY && isDue());
+        return tokens.nextSteps();
+    }
+
+    /** Returns whether the vote waits for a ping to the gateway, which should then be sent now. */
+    public boolean awaitsPing() {
+        return dueSince.filter(since -> !facts.gateway().isPingedSince(since)).isPresent();
+    }
+
+    /** Returns whether the token vote cannot be armed although the other node takes part. */
+    public boolean failsToArm() {
+        return usesTokens() && fallback.failsToArm(facts.now());
     }
 
     /** Returns whether to ask the launcher of a server that has stopped answering for the vote. */
@@ -168,8 +261,8 @@ public final class CastingMember {
             return Optional.empty();
         }
         writing =
-                peerStatus()
-                        .flatMap(this::decide)
+                winByTokens()
+                        .or(() -> peerStatus().flatMap(this::decide))
                         .or(() -> queued)
                         .or(this::winWithoutRequest)
                         .or(this::startAlone)
@@ -185,7 +278,14 @@ public final class CastingMember {
     }
 
     private Optional<Transition> winWithoutRequest() {
-        return isDue() && !needsRequest() ? take(Cause.WON) : Optional.empty();
+        return record.arbiter() == Arbiter.OPERATOR && isDue() ? take(Cause.WON) : Optional.empty();
+    }
+
+    /** This comes first, because the status of a node that has just died is still recent. */
+    private Optional<Transition> winByTokens() {
+        boolean ordered =
+                peerStatus().filter(theirs -> theirs.record().role() == ALONE).isPresent();
+        return tokens.hasWon() && !ordered ? take(Cause.WON) : Optional.empty();
     }
 
     private Optional<Transition> startAlone() {
@@ -193,7 +293,7 @@ public final class CastingMember {
                 facts.startAloneAfter()
                         .filter(limit -> absence().compareTo(limit) >= 0)
                         .isPresent();
-        boolean able = record.role() == TOGETHER && !isWithdrawn() && facts.gateway().isPresent();
+        boolean able = record.role() == TOGETHER && !isWithdrawn() && hasGateway();
         return waited && able && !peer.wasEverHeard() ? take(Cause.ORDERED) : Optional.empty();
     }
 
@@ -212,6 +312,7 @@ public final class CastingMember {
     public boolean presumesPeerLost(Transition transition) {
         return transition.next().role() == ALONE
                 && facts.gateway()
+                        .answers()
                         .filter(
                                 answers ->
                                         facts.now().isBefore(answers.first().plus(JUST_RETURNED)))
@@ -230,6 +331,7 @@ public final class CastingMember {
     /** Ends the transition: its record is on disk. */
     public void written() {
         CastingRecord next = writing.orElseThrow().next();
+        tokens.recordChanged(next, writing.orElseThrow().cause());
         // A new disk can join a running term, which the lost one may have won.
         needsNewTerm = record.term() == 0 && next.term() > 1;
         record = next;
@@ -254,64 +356,61 @@ public final class CastingMember {
         }
     }
 
-    /** Begins a request to the arbiter if one is due. The caller ends it by {@link #answered}. */
-    public Optional<ArbiterRequest> nextRequest() {
+    /**
+     * Begins a request to the share or the fence device if one is due, and returns its term. The
+     * caller ends it by {@link #answered}.
+     */
+    public OptionalLong nextRequest() {
         boolean busy = request.isPresent() || writing.isPresent() || queued.isPresent();
-        if (busy || facts.now().isBefore(nextRequest) || !isDue() || !needsRequest()) {
-            return Optional.empty();
+        boolean external = record.arbiter() == Arbiter.SHARE || record.arbiter() == Arbiter.FENCE;
+        if (busy || !external || facts.now().isBefore(nextRequest) || !isDue()) {
+            return OptionalLong.empty();
         }
-        Arbiter arbiter = record.arbiter();
-        request =
-                Optional.of(
-                        new ArbiterRequest(
-                                record.term(),
-                                arbiter == Arbiter.GATEWAY,
-                                ArbiterSchedule.isPastLease(arbiter, absence(), facts)));
+        request = OptionalLong.of(record.term());
         return request;
     }
 
     /** Ends the request. An answer is ignored if the record has changed meanwhile. */
     public void answered(ArbiterAnswer answer) {
-        ArbiterRequest asked = request.orElseThrow();
-        request = Optional.empty();
-        if (record.role() != TOGETHER || record.term() != asked.term()) {
+        long term = request.orElseThrow();
+        request = OptionalLong.empty();
+        if (record.role() != TOGETHER || record.term() != term) {
             return;
         }
         needsNewTerm = true;
-        failedWithoutGateway = answer == ArbiterAnswer.UNAVAILABLE && facts.gateway().isEmpty();
-        boolean urgent =
-                asked.probeAddresses() || (record.arbiter() == Arbiter.SHARE && !asked.pastLease());
+        failedWithoutGateway = answer == ArbiterAnswer.UNAVAILABLE && !hasGateway();
+        boolean urgent = record.arbiter() == Arbiter.SHARE && !schedule().isPastLease(absence());
         nextRequest = facts.now().plus(urgent ? RETRY : SLOW_RETRY);
-        // A probe proves nothing by itself: the conditions for asking must still hold.
-        boolean valid = !asked.probeAddresses() || isDue();
-        if (answer == ArbiterAnswer.GRANTED && valid) {
+        if (answer == ArbiterAnswer.GRANTED) {
             queued = take(Cause.WON);
-        } else if (answer == ArbiterAnswer.DENIED
-                || (answer == ArbiterAnswer.PEER_SERVES && asked.pastLease())) {
+        } else if (answer == ArbiterAnswer.DENIED) {
             queued = Optional.of(new Transition(record.given(), Cause.YIELDED));
         }
     }
 
-    private boolean needsRequest() {
-        return switch (record.arbiter()) {
-            case SHARE, FENCE -> true;
-            case GATEWAY -> !isKeeper() && !peer.isWithdrawn(facts.now());
-            case OPERATOR -> false;
-        };
+    private boolean isDue() {
+        return isTurn() && (usesTokens() ? !asksLast() : !yieldsToConnectedPeer());
     }
 
-    private boolean isDue() {
+    private boolean isTurn() {
         boolean goesFirst = isKeeper() || peer.isWithdrawn(facts.now());
         return mayAsk()
-                && !peer.hasJustResumed(facts.now())
-                && !yieldsToConnectedPeer()
-                && (record.arbiter() != Arbiter.GATEWAY || rules.hasWaited(isPeerOut()))
-                && ArbiterSchedule.isDue(record.arbiter(), goesFirst, waited(), facts);
+                && !peer.hasResumedSince(facts.now().minus(schedule().afterPause(isKeeper())))
+                && schedule().isDue(goesFirst, waited());
     }
 
-    /** A node that still answers has withdrawn, or has stopped trusting its own view by now. */
-    private boolean isPeerOut() {
-        return peer.hasProvenSilence() || peer.isAbsentThoughHeard(facts.now(), isKeeper());
+    /** The token vote bypasses this host's firewall, and clients do not. */
+    private boolean asksLast() {
+        return peer.hadGateway()
+                && !peer.isWithdrawn(facts.now())
+                && dueSince.filter(
+                                since ->
+                                        facts.gateway().isPingedSince(since)
+                                                || facts.now()
+                                                        .isAfter(
+                                                                since.plus(
+                                                                        schedule().turnOfOther())))
+                        .isEmpty();
     }
 
     /**
@@ -320,17 +419,17 @@ public final class CastingMember {
      */
     private boolean yieldsToConnectedPeer() {
         return record.arbiter() == Arbiter.SHARE
-                && facts.gateway().isEmpty()
+                && !hasGateway()
                 && peer.hadGateway()
                 && !peer.isWithdrawn(facts.now())
                 && (failedWithoutGateway
-                        || !ArbiterSchedule.isDueWithoutGateway(
-                                record.arbiter(), absence(), facts.now().since(servedAt), facts));
+                        || !schedule().isDueWithoutGateway(absence(), facts.now().since(servedAt)));
     }
 
     /** Nobody is fenced for a silence during which this node had lost its gateway. */
     private Duration waited() {
         return facts.gateway()
+                .answers()
                 .filter(answers -> record.arbiter() == Arbiter.FENCE)
                 .map(AnswerStreak::first)
                 .map(facts.now()::since)
@@ -349,8 +448,10 @@ public final class CastingMember {
         if (record.arbiter() != configured) {
             return false;
         }
-        return configured == Arbiter.SHARE
-                || (facts.gateway().isPresent() && rules.mayAsk(peer.isUnbroken()));
+        if (configured == Arbiter.FENCE) {
+            return facts.gateway().answers().isPresent() && rules.mayAsk(peer.isUnbroken());
+        }
+        return configured == Arbiter.SHARE || tokens.isArmed();
     }
 
     /** Takes an operator's order to take the vote; empty if it is accepted and not yet written. */

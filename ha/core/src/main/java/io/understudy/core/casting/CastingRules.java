@@ -30,18 +30,51 @@ class CastingRules {
         return keeper.backed();
     }
 
-    /** UNBROKEN. A stateless arbiter is asked only by a node that cannot have been left behind. */
+    /**
+     * UNBROKEN. A node does not fence after a pause in which it may have been left behind, and does
+     * not vote on a device that has been silent, and so may be another one.
+     */
     boolean mayAsk(boolean unbroken) {
         return unbroken;
-    }
-
-    /** PROVEN_SILENCE. With the gateway, only a silence that a connected node has seen counts. */
-    boolean hasWaited(boolean proven) {
-        return proven;
     }
 
     /** ONE_ATTEMPT. A node does not report itself ready while it may win the vote. */
     boolean isReady(boolean asking) {
         return !asking;
+    }
+
+    /** SEE_TAKEN. The other node's token counts as taken only when a read confirms it. */
+    boolean seesTaken() {
+        return true;
+    }
+
+    /** OWN_LAST. The own token is read after the other one has been taken. */
+    boolean checksOwnLast() {
+        return true;
+    }
+
+    /** ARM_AGAIN. A write of the own token disarms: it may have undone the other node's taking. */
+    boolean disarmsOnWrite() {
+        return true;
+    }
+
+    /** SEE_BEFORE_ASKING. The other node is asked only after the last write has been read back. */
+    boolean seesBeforeAsking() {
+        return true;
+    }
+
+    /** SAME_TERM. A node does not arm one that is in another term. */
+    boolean isInSameTerm(long theirs, long ours) {
+        return theirs == ours;
+    }
+
+    /** FRESH. A reply counts only for the step whose random number it carries. */
+    boolean isFresh(long carried, long expected) {
+        return carried == expected;
+    }
+
+    /** OWN_MAC. Switches flood, so a reply that arrives may be addressed to the other node. */
+    boolean isForThisHost(TokenReply reply) {
+        return reply.toThisHost();
     }
 }

@@ -16,16 +16,6 @@ final class PeerTracker {
     /** In the same case, the other node must assume after this long that the keeper has won. */
     private static final Duration CALLS_LOST = Duration.ofMillis(1_500);
 
-    /** After a pause of this node, the other one gets this long to be heard. */
-    private static final Duration AFTER_PAUSE = Duration.ofMillis(300);
-
-    /** The last answer of the gateway is up to one probe interval older than a pause. */
-    private static final Duration PROBE_PHASE = Duration.ofMillis(150);
-
-    /** During a longer interruption the other host may have booted, and got an operator's order. */
-    private static final Duration SILENCE_OUTLASTS = Duration.ofMinutes(1);
-
-    private final CastingRules rules;
     private Optional<CastingStatus> status = Optional.empty();
     private Optional<Moment> readyAt = Optional.empty();
     private Optional<Moment> withdrawnSince = Optional.empty();
@@ -33,75 +23,35 @@ final class PeerTracker {
     private Moment heardAt;
     private Moment observedAt;
     private Moment resumedAt;
-    private Moment brokenUntil;
-    private Moment gatewayAt;
     private Moment recordChangedAt;
-    private boolean provenSilence;
     private boolean everHeard;
     private boolean hadGateway = true;
 
-    PeerTracker(Moment started, CastingRules rules) {
-        this.rules = rules;
+    PeerTracker(Moment started) {
         statusAt = started;
         heardAt = started;
         observedAt = started;
         resumedAt = started;
-        brokenUntil = started;
-        gatewayAt = started.minus(SILENCE_OUTLASTS);
         recordChangedAt = started;
     }
 
-    void observe(CastingFacts facts, Arbiter arbiter, boolean keeper) {
-        Duration pause = facts.now().since(observedAt);
-        observedAt = facts.now();
-        if (pause.compareTo(
-                        arbiter == Arbiter.FENCE ? arbiter.longestPause(keeper) : AnswerStreak.GAP)
-                > 0) {
-            resumed(observedAt, pause, arbiter.longestPause(keeper));
+    /**
+     * @param longestTick a longer time since the last observation is a pause of this node
+     */
+    void observe(CastingFacts facts, Duration longestTick, boolean keeper) {
+        if (facts.now().since(observedAt).compareTo(longestTick) > 0) {
+            resumedAt = facts.now();
         }
+        observedAt = facts.now();
         facts.lastBeat().ifPresent(this::heard);
         if (!keeper && heardAt.isAfter(statusAt.plus(CALLS_LOST))) {
             readyAt = Optional.empty();
         }
-        // A gap in the gateway's answers cannot hide a vote won by fencing: that ends this process.
-        if (arbiter == Arbiter.GATEWAY) {
-            facts.gateway().ifPresent(answers -> observeGateway(answers, facts, keeper));
-        }
-    }
-
-    private void observeGateway(AnswerStreak answers, CastingFacts facts, boolean keeper) {
-        if (answers.first().isAfter(gatewayAt)) {
-            resumed(
-                    answers.first(),
-                    answers.first().since(gatewayAt),
-                    Arbiter.GATEWAY.longestPause(keeper).plus(PROBE_PHASE));
-        }
-        gatewayAt = answers.last();
-        Duration wanted =
-                keeper
-                        ? Arbiter.GATEWAY.keeperDelay()
-                        : Arbiter.GATEWAY.otherDelay(facts.fenceTime());
-        provenSilence |=
-                rules.mayAsk(isUnbroken())
-                        && !gatewayAt.isBefore(heardAt.plus(wanted))
-                        && !gatewayAt.isBefore(resumedAt.plus(wanted));
-    }
-
-    /** Notes the end of a pause, or of a gap in the gateway's answers. */
-    private void resumed(Moment at, Duration gap, Duration tolerated) {
-        resumedAt = at.isAfter(resumedAt) ? at : resumedAt;
-        if (gap.compareTo(tolerated) > 0) {
-            brokenUntil = resumedAt;
-        }
-        provenSilence &= gap.compareTo(SILENCE_OUTLASTS) <= 0;
     }
 
     void heard(Moment at) {
         everHeard = true;
-        if (at.isAfter(heardAt)) {
-            heardAt = at;
-            provenSilence = false;
-        }
+        heardAt = Moment.later(heardAt, at);
     }
 
     /** Ignores the answer to a request from before this node's record changed. */
@@ -130,7 +80,6 @@ final class PeerTracker {
         withdrawnSince = Optional.empty();
         readyAt = ready ? Optional.of(now) : Optional.empty();
         recordChangedAt = now;
-        provenSilence = false;
     }
 
     Optional<CastingStatus> status(Moment now) {
@@ -148,23 +97,9 @@ final class PeerTracker {
         return status(now).filter(CastingStatus::withdrawn).isPresent();
     }
 
-    /** Returns whether the other node cannot have won the vote since it was last found ready. */
+    /** Returns whether this node has not paused since it last found the other node ready. */
     boolean isUnbroken() {
-        return provenSilence || readyAt.filter(at -> !at.isBefore(brokenUntil)).isPresent();
-    }
-
-    /**
-     * Returns whether this node, running and connected, has heard nothing for longer than the other
-     * node may be interrupted. That node then cannot ask until the two have talked again.
-     */
-    boolean hasProvenSilence() {
-        return provenSilence;
-    }
-
-    /** Returns whether its absence is longer than its silence, with no interruption here. */
-    boolean isAbsentThoughHeard(Moment now, boolean keeper) {
-        return absence(now, keeper).compareTo(now.since(heardAt)) > 0
-                && readyAt.filter(at -> !at.isBefore(resumedAt)).isPresent();
+        return readyAt.filter(at -> !at.isBefore(resumedAt)).isPresent();
     }
 
     /** Returns whether the other node had its gateway when it last answered. */
@@ -172,8 +107,8 @@ final class PeerTracker {
         return hadGateway;
     }
 
-    boolean hasJustResumed(Moment now) {
-        return now.isBefore(resumedAt.plus(AFTER_PAUSE));
+    boolean hasResumedSince(Moment since) {
+        return resumedAt.isAfter(since);
     }
 
     boolean wasEverHeard() {

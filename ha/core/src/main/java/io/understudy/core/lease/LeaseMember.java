@@ -116,7 +116,12 @@ public final class LeaseMember {
                 all.stream().anyMatch(LeaseClaim::wasHeld),
                 all.stream().allMatch(claim -> claim.isBacked(now)),
                 isAnsweredBy(peer),
-                voter.orElseThrow().givenTo(peer, now));
+                voter.orElseThrow().givenTo(peer, now),
+                all.stream()
+                        .flatMap(claim -> claim.until().stream())
+                        .filter(end -> end.isAfter(now))
+                        .map(end -> end.since(now))
+                        .min(Comparator.naturalOrder()));
     }
 
     /** Returns this member's voter, if it has one. */

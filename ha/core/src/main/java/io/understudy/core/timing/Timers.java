@@ -61,10 +61,13 @@ public record Timers(
         Duration reloginLeast,
         Duration reloginMost) {
 
-    /** Without a witness, this replaces a lease below {@link #SHORTEST_PAIR_LEASE}. */
+    /**
+     * With a share or an operator as arbiter, this replaces a lease below {@link
+     * #SHORTEST_PAIR_LEASE}.
+     */
     public static final Duration USUAL_PAIR_LEASE = Duration.ofSeconds(3);
 
-    /** The shortest lease within which the active node can win the casting vote. */
+    /** The shortest lease within which the active node can win the vote from those. */
     public static final Duration SHORTEST_PAIR_LEASE = Duration.ofSeconds(2);
 
     /** The default profile: takes over in a second or two and stays free of false failovers. */
@@ -119,7 +122,7 @@ public record Timers(
                     Duration.ofSeconds(120),
                     Duration.ofSeconds(537));
 
-    /** The shortest lease, for hosts that never stand still and have a witness nearby. */
+    /** The shortest lease, for hosts that never stand still and have their third vote nearby. */
     public static final Timers RAPID =
             FAST.with(
                     Map.of(

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * @param role this node's: TOGETHER, ALONE or OUT
  * @param term rises each time the nodes rejoin
  * @param keeper the node that goes first when the two lose contact
- * @param arbiter the one in force: GATEWAY, SHARE, OPERATOR or FENCE
+ * @param arbiter the one in force: GATEWAY, SHARE, OPERATOR or FENCE; OPERATOR also while the
+ *     gateway does not work
  * @param peer the other node
  * @param paired whether the two have ever joined
  * @param sinceMillis how long this node has had its role
@@ -57,7 +58,8 @@ public record CastingView(
     public boolean arbiterLost() {
         return together()
                 && Stream.of(problem, peerProblem).anyMatch(one -> blocks(one) && !isOfDisk(one))
-                && !"OPERATOR".equals(arbiter);
+                && !"OPERATOR".equals(configured)
+                && !arbitersDiffer();
     }
 
     /** Returns whether a node cannot save its part of the vote; this node's problem comes first. */
@@ -76,7 +78,7 @@ public record CastingView(
         }
         return "OPERATOR".equals(arbiter)
                 ? node.equals(keeper)
-                : !blocks(node.equals(peer) ? peerProblem : problem);
+                : node.equals(peer) ? !blocks(peerProblem) : mayAsk && !blocks(problem);
     }
 
     /**

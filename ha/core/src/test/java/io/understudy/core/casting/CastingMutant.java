@@ -2,6 +2,7 @@ package io.understudy.core.casting;
 
 import io.understudy.core.node.NodeName;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * The rules of the casting vote, each broken once. Those without an override bind the code around
@@ -62,17 +63,60 @@ public enum CastingMutant {
                     return true;
                 }
             }),
-    PROVEN_SILENCE(
-            new CastingRules() {
-                @Override
-                boolean hasWaited(boolean proven) {
-                    return true;
-                }
-            }),
     ONE_ATTEMPT(
             new CastingRules() {
                 @Override
                 boolean isReady(boolean asking) {
+                    return true;
+                }
+            }),
+    SEE_TAKEN(
+            new CastingRules() {
+                @Override
+                boolean seesTaken() {
+                    return false;
+                }
+            }),
+    OWN_LAST(
+            new CastingRules() {
+                @Override
+                boolean checksOwnLast() {
+                    return false;
+                }
+            }),
+    ARM_AGAIN(
+            new CastingRules() {
+                @Override
+                boolean disarmsOnWrite() {
+                    return false;
+                }
+            }),
+    SEE_BEFORE_ASKING(
+            new CastingRules() {
+                @Override
+                boolean seesBeforeAsking() {
+                    return false;
+                }
+            }),
+    PEER_PINGS,
+    SAME_TERM(
+            new CastingRules() {
+                @Override
+                boolean isInSameTerm(long theirs, long ours) {
+                    return true;
+                }
+            }),
+    FRESH(
+            new CastingRules() {
+                @Override
+                boolean isFresh(long carried, long expected) {
+                    return true;
+                }
+            }),
+    OWN_MAC(
+            new CastingRules() {
+                @Override
+                boolean isForThisHost(TokenReply reply) {
                     return true;
                 }
             }),
@@ -88,12 +132,17 @@ public enum CastingMutant {
         this.rules = rules;
     }
 
+    CastingRules rules() {
+        return rules;
+    }
+
     public CastingMember member(
             NodeName self,
             List<NodeName> nodes,
             Arbiter arbiter,
             CastingRecord record,
-            CastingFacts facts) {
-        return new CastingMember(self, nodes, arbiter, record, facts, rules);
+            CastingFacts facts,
+            LongSupplier random) {
+        return new CastingMember(self, nodes, arbiter, record, facts, random, rules);
     }
 }

@@ -2,7 +2,6 @@ package io.understudy.core.simulation;
 
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.casting.ArbiterAnswer;
-import io.understudy.core.casting.ArbiterRequest;
 import io.understudy.core.casting.CastingMember;
 import io.understudy.core.casting.CastingMutant;
 import io.understudy.core.casting.CastingRecord;
@@ -44,10 +43,11 @@ final class PairCasting {
                         PairSimulation.NODES,
                         node.sim.scenario.arbiter(),
                         record,
-                        node.facts());
+                        node.facts(),
+                        node.world.random::nextLong);
         nextPoll = node.now();
         applyQuorum();
-        node.every(CastingMember.TICK, () -> step(() -> {}));
+        node.every(member.tick(), () -> step(() -> {}));
     }
 
     boolean cannotWrite() {
@@ -73,6 +73,10 @@ final class PairCasting {
         }
         member.nextTransition().ifPresent(this::begin);
         member.nextRequest().ifPresent(this::ask);
+        member.nextTokenSteps().forEach(node.gateway::send);
+        if (member.awaitsPing() && node.gateway.probe()) {
+            node.after(node.world.between(0, 2), () -> step(() -> {}));
+        }
         if (!node.now().isBefore(nextPoll)) {
             poll();
         }
@@ -82,7 +86,7 @@ final class PairCasting {
         Moment requested = node.now();
         CastingRecord ours = member.record();
         PairCasting peer = node.peer().casting;
-        nextPoll = requested.plus(POLL_INTERVAL);
+        nextPoll = requested.plus(member.pollInterval());
         node.call(
                 PairNode::reaches,
                 () -> peer.polled(ours),
@@ -191,17 +195,17 @@ final class PairCasting {
     }
 
     /** A request takes effect even if its sender has died meanwhile. */
-    private void ask(ArbiterRequest request) {
+    private void ask(long term) {
         long born = node.boot;
         node.sim.faults.maybeInterfere();
         node.world.after(
                 arbiterTime(),
                 () -> {
                     ArbiterAnswer answer =
-                            arbiterLost || node.unplugged
+                            arbiterLost || node.unplugged || node.firewalled
                                     ? ArbiterAnswer.UNAVAILABLE
-                                    : decide(request);
-                    node.world.tell(node.name + " " + request + " " + answer);
+                                    : decide(term);
+                    node.world.tell(node.name + " asks for " + term + ": " + answer);
                     if (born == node.boot) {
                         node.after(arbiterTime(), () -> step(() -> member.answered(answer)));
                     }
@@ -213,10 +217,10 @@ final class PairCasting {
                 5, node.sim.scenario.arbiter() == Arbiter.FENCE ? 2_500 : 100 + node.diskMillis);
     }
 
-    private ArbiterAnswer decide(ArbiterRequest request) {
+    private ArbiterAnswer decide(long term) {
         return switch (node.sim.scenario) {
             case SHARE ->
-                    node.sim.share.computeIfAbsent(request.term(), term -> node) == node
+                    node.sim.share.computeIfAbsent(term, free -> node) == node
                                     || breaks(CastingMutant.ONE_WINNER)
                             ? ArbiterAnswer.GRANTED
                             : ArbiterAnswer.DENIED;
@@ -224,14 +228,8 @@ final class PairCasting {
                 node.sim.faults.fence(node.peer());
                 yield ArbiterAnswer.GRANTED;
             }
-            case GATEWAY ->
-                    node.reachesByMain()
-                                    && node.peer().instances.stream()
-                                            .anyMatch(PairInstance::mayServe)
-                            ? ArbiterAnswer.PEER_SERVES
-                            : ArbiterAnswer.GRANTED;
-            case SPLIT -> ArbiterAnswer.GRANTED;
-            case OPERATOR -> throw new Checks.Violation("there is no arbiter to ask");
+            case GATEWAY, SPLIT, OPERATOR ->
+                    throw new Checks.Violation("there is no arbiter to ask");
         };
     }
 

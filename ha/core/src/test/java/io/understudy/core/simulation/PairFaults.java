@@ -62,14 +62,7 @@ final class PairFaults {
     private void inject() {
         World world = sim.world;
         PairNode node = either();
-        // The gateway's guarantee excludes cuts that leave both nodes their gateway.
-        int kinds =
-                switch (sim.scenario) {
-                    case GATEWAY -> 14;
-                    case SPLIT -> 26;
-                    default -> 18;
-                };
-        switch (world.random.nextInt(kinds)) {
+        switch (world.random.nextInt(sim.scenario == Scenario.SPLIT ? 28 : 20)) {
             case 0 -> during("kill", node, () -> node.kill(false), node::start);
             case 1, 2 -> during("power loss", node, () -> node.kill(true), node::start);
             case 3, 4 -> during("pause", node, () -> node.hung = node.running, node::resume);
@@ -108,7 +101,20 @@ final class PairFaults {
             case 13 -> loseDisk(node);
             case 14 -> toggle("packet loss", node, on -> world.loss = on ? 0.3 : 0);
             case 15 -> cut(node);
-            case 18, 19, 20 -> node.after(Duration.ZERO, () -> order(node));
+            case 16 -> toggle("firewall", node, on -> node.firewalled = on);
+            case 17 -> {
+                world.tell("the token of " + node.name + " is forgotten or queried");
+                if (world.chance(0.5)) {
+                    sim.table.forget(PairSimulation.NODES.indexOf(node.id));
+                } else {
+                    node.after(Duration.ZERO, () -> node.casting.member.tokenQueried());
+                }
+            }
+            case 20, 21, 22, 23, 24, 25 -> {
+                cut(node);
+                cut(node.peer());
+                node.after(world.between(0, 2_000), () -> order(node));
+            }
             default -> {
                 cut(node);
                 cut(node.peer());
@@ -190,7 +196,7 @@ final class PairFaults {
     Duration interrupt(PairNode node) {
         World world = sim.world;
         boolean brief = sim.scenario == Scenario.FENCE || world.chance(0.6);
-        Duration begin = brief ? world.between(0, 3_000) : world.between(2_000, 4_000);
+        Duration begin = brief ? world.between(0, 3_000) : world.between(2_500, 4_000);
         Duration end = begin.plus(brief ? world.between(0, 690) : world.between(700, 20_000));
         boolean pauses = brief || sim.scenario != Scenario.GATEWAY || world.chance(0.5);
         world.tell((pauses ? "pause" : "cable") + " at " + node.name + " " + begin + " to " + end);

@@ -1,6 +1,5 @@
 package io.understudy.core.simulation;
 
-import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.CastingFacts;
 import io.understudy.core.lease.LeaseList;
 import io.understudy.core.lease.LeaseMember;
@@ -28,6 +27,7 @@ final class PairNode extends SimHost {
     final PairSimulation sim;
     final NodeName id;
     final PairCasting casting = new PairCasting(this);
+    final PairGateway gateway = new PairGateway(this);
     final List<PairInstance> instances = new ArrayList<>();
     private final List<Runnable> delayed = new ArrayList<>();
 
@@ -36,6 +36,10 @@ final class PairNode extends SimHost {
     Duration longestLease = Timers.FAST.lease();
     boolean unplugged;
     boolean gatewayLost;
+
+    /** Its own firewall drops all IP traffic, but not the frames of packet sockets. */
+    boolean firewalled;
+
     boolean listsLost;
     private long wakeAt;
     private long peerBoot;
@@ -43,7 +47,6 @@ final class PairNode extends SimHost {
     private boolean mainLost;
     private Moment beatAt;
     private Moment mainBeatAt;
-    private Optional<AnswerStreak> gateway;
 
     PairNode(PairSimulation sim, NodeName id) {
         super(sim.world, id.value());
@@ -72,7 +75,7 @@ final class PairNode extends SimHost {
         contact = Contact.SILENT;
         mainLost = false;
         mainBeatAt = now().minus(SILENCE);
-        gateway = Optional.empty();
+        gateway.start();
         member =
                 new LeaseMember(
                         id,
@@ -85,7 +88,6 @@ final class PairNode extends SimHost {
         instances.forEach(PairInstance::start);
         casting.start();
         every(Duration.ofMillis(100), this::beat);
-        after(world.between(0, 200), () -> every(Duration.ofMillis(200), this::probeGateway));
     }
 
     /** Ends the server and its children; without power, the launcher too. */
@@ -132,7 +134,11 @@ final class PairNode extends SimHost {
     }
 
     boolean reachesByMain() {
-        return !unplugged && !peer().unplugged && world.open(name, peer().name);
+        return !unplugged
+                && !peer().unplugged
+                && !firewalled
+                && !peer().firewalled
+                && world.open(name, peer().name);
     }
 
     boolean reaches() {
@@ -171,12 +177,6 @@ final class PairNode extends SimHost {
                                 world.after(world.travel(), () -> answered.accept(answer));
                             }
                         });
-    }
-
-    private void probeGateway() {
-        if (!unplugged && !gatewayLost) {
-            gateway = Optional.of(gateway.orElse(new AnswerStreak(now(), now())).answered(now()));
-        }
     }
 
     private void beat() {
@@ -222,11 +222,13 @@ final class PairNode extends SimHost {
         boolean heard = contact == Contact.HEARD;
         return new CastingFacts(
                 now(),
-                gateway.filter(answers -> answers.lastsUntil(now())),
+                gateway.facts(),
                 heard ? Optional.of(beatAt) : Optional.empty(),
                 mainLost,
                 member.summary(peer().id, now()),
-                !heard && instances.stream().anyMatch(PairInstance::couldServe),
+                sim.timers.lease(),
+                (!heard || now().isAfter(beatAt.plus(Duration.ofMillis(150))))
+                        && instances.stream().anyMatch(PairInstance::couldServe),
                 sim.fenceTime,
                 Optional.empty());
     }

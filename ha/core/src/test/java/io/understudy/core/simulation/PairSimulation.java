@@ -3,6 +3,7 @@ package io.understudy.core.simulation;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.casting.CastingMutant;
 import io.understudy.core.casting.CastingRole;
+import io.understudy.core.casting.TokenTable;
 import io.understudy.core.casting.Transition;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
@@ -26,7 +27,7 @@ import java.util.function.BooleanSupplier;
  */
 final class PairSimulation {
 
-    /** The arbiter. {@code SPLIT} is the gateway with cuts that it cannot see, and wrong orders. */
+    /** The arbiter. {@code SPLIT} is the gateway with wrong orders of an operator. */
     enum Scenario {
         GATEWAY,
         SHARE,
@@ -55,6 +56,7 @@ final class PairSimulation {
     final PairNode beta;
     final PairFaults faults = new PairFaults(this);
     final Map<Long, PairNode> share = new HashMap<>();
+    final TokenTable table = new TokenTable();
     final Set<Transition.Cause> causes = EnumSet.noneOf(Transition.Cause.class);
 
     /** The history of one instance, as its clients know it. */

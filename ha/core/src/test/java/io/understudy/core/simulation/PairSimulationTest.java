@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.core.casting.Arbiter;
 import io.understudy.core.casting.CastingMutant;
 import io.understudy.core.casting.CastingRole;
 import io.understudy.core.casting.Transition.Cause;
@@ -97,7 +98,6 @@ class PairSimulationTest {
         "CROSSED_GIFTS, SHARE",
         "KEEPER_ACCEPTS, SHARE",
         "COPY_LAST, SHARE",
-        "UNBROKEN, GATEWAY",
         "UNBROKEN, FENCE",
         "LOSER_STOPS, SPLIT"
     })
@@ -143,17 +143,17 @@ class PairSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "false, 300, 700",
-        "true, 300, 700",
-        "true, 0, 1200",
-        "false, 1900, 30000",
-        "true, 1300, 30000"
-    })
+    @CsvSource({"false, 100, 700", "true, 100, 700", "false, 0, 90000", "true, 0, 90000"})
     void aSurvivorThatPausesTakesTheGatewayVote(boolean wasActive, int afterMillis, int millis) {
         for (long seed = 1; seed <= 20; seed++) {
             PairSimulation sim = settled(seed, Scenario.GATEWAY);
-            PairNode survivor = pauseSurvivor(sim, wasActive, afterMillis, millis);
+            PairNode survivor = wasActive ? sim.alpha : sim.beta;
+            survivor.peer().kill(true);
+            sim.pass(Duration.ofMillis(afterMillis));
+            survivor.hung = true;
+            sim.pass(Duration.ofMillis(millis));
+            survivor.resume();
+            sim.pass(sim.timers.lease().multipliedBy(2).plusSeconds(3));
             assertTrue(
                     survivor.instances.stream().allMatch(PairInstance::acknowledgesWrites),
                     "seed " + seed + ": " + survivor);
@@ -161,44 +161,52 @@ class PairSimulationTest {
         }
     }
 
-    /** The other node may have served alone during the pause, or by an order after a reboot. */
+    /** A device that was silent may be another one, which has a copy of the table. */
     @ParameterizedTest
-    @CsvSource({"false, 300, 1000", "true, 300, 1600", "false, 1900, 61000"})
-    void aSurvivorThatPausesForLongerWaits(boolean wasActive, int afterMillis, int millis) {
-        for (long seed = 1; seed <= 6; seed++) {
-            PairSimulation sim = settled(seed, Scenario.GATEWAY);
-            // With an instance of its own, beta would ask before the last case's pause.
-            if (!sim.beta.instances.get(1).serving) {
-                PairNode survivor = pauseSurvivor(sim, wasActive, afterMillis, millis);
-                assertEquals(CastingRole.TOGETHER, survivor.casting.record.role(), "seed " + seed);
-            }
+    @CsvSource({"NONE, TOGETHER", "UNBROKEN, ALONE"})
+    void aNodeDoesNotVoteOnADeviceThatWasSilent(CastingMutant mutant, CastingRole role) {
+        for (long seed = 1; seed <= 10; seed++) {
+            PairSimulation sim = new PairSimulation(seed, Scenario.GATEWAY, mutant, false);
+            sim.start();
+            sim.alpha.kill(true);
+            sim.beta.gatewayLost = true;
+            sim.pass(Duration.ofSeconds(2));
+            sim.beta.gatewayLost = false;
+            sim.pass(Duration.ofSeconds(3));
+            assertEquals(role, sim.beta.casting.record.role(), "seed " + seed);
         }
     }
 
-    private static PairNode pauseSurvivor(
-            PairSimulation sim, boolean wasActive, int afterMillis, int millis) {
-        PairNode survivor = wasActive ? sim.alpha : sim.beta;
-        survivor.peer().kill(true);
-        sim.pass(Duration.ofMillis(afterMillis));
-        survivor.hung = true;
-        sim.pass(Duration.ofMillis(millis));
-        survivor.resume();
-        sim.pass(sim.timers.lease().multipliedBy(2).plusSeconds(2));
-        return survivor;
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theNodeWithoutAFirewallWinsTheGatewayVote(boolean atKeeper) {
+        for (long seed = 1; seed <= 50; seed++) {
+            PairSimulation sim = settled(seed, Scenario.GATEWAY);
+            PairNode blocked = atKeeper ? sim.alpha : sim.beta;
+            blocked.firewalled = true;
+            sim.pass(sim.timers.lease().plusSeconds(3));
+            assertTrue(
+                    blocked.peer().instances.stream().allMatch(PairInstance::acknowledgesWrites),
+                    "seed " + seed + ": " + blocked.peer());
+        }
     }
 
     @Test
-    void aKeeperThatLosesItsCableWhileTheOtherNodePausesDoesNotTakeTheVote() {
-        assertOnlyTheMutantDoesHarm(
-                CastingMutant.PROVEN_SILENCE,
-                Scenario.GATEWAY,
-                sim -> {
-                    sim.pass(Duration.ofSeconds(1));
-                    sim.beta.hung = true;
-                    sim.pass(Duration.ofMillis(550));
-                    sim.alpha.unplugged = true;
-                    sim.beta.resume();
-                });
+    void whileTheTokensDoNotWorkOnlyTheKeeperGoesOnAlone() {
+        for (long seed = 1; seed <= 10; seed++) {
+            PairSimulation sim = settled(seed, Scenario.GATEWAY);
+            List<PairNode> nodes = List.of(sim.alpha, sim.beta);
+            nodes.forEach(node -> node.casting.arbiterLost = true);
+            sim.pass(Duration.ofSeconds(8));
+            sim.beta.kill(true);
+            sim.pass(Duration.ofSeconds(2));
+            assertEquals(Arbiter.OPERATOR, sim.alpha.casting.record.arbiter(), "seed " + seed);
+            assertEquals(CastingRole.ALONE, sim.alpha.casting.record.role(), "seed " + seed);
+            nodes.forEach(node -> node.casting.arbiterLost = false);
+            sim.beta.start();
+            sim.settle();
+            assertEquals(Arbiter.GATEWAY, sim.alpha.casting.record.arbiter(), "seed " + seed);
+        }
     }
 
     @ParameterizedTest
@@ -279,22 +287,6 @@ class PairSimulationTest {
             PairInstance instance = sim.alpha.instances.get(0);
             assertTrue(instance.serving && instance.mayServe(), "seed " + seed);
         }
-    }
-
-    @Test
-    void aNodeThatWakesWhileTheKeeperTakesTheVoteDoesNotTakeItToo() {
-        assertOnlyTheMutantDoesHarm(
-                CastingMutant.ONE_ATTEMPT,
-                Scenario.GATEWAY,
-                sim -> {
-                    sim.alpha.diskMillis = 700;
-                    sim.beta.hung = true;
-                    sim.world.after(Duration.ofMillis(1_100), sim.beta::resume);
-                    sim.passUntil(
-                            () -> sim.alpha.casting.record.role() == CastingRole.ALONE,
-                            Duration.ofSeconds(3));
-                    sim.alpha.kill(true);
-                });
     }
 
     @Test

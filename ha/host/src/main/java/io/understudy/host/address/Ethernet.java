@@ -71,7 +71,7 @@ final class Ethernet implements Wire, AutoCloseable {
         int socket = sockets.socket(Sockets.AF_PACKET, Sockets.SOCK_RAW | Sockets.CLOEXEC, 0);
         try {
             sockets.receiveLimit(socket, LISTEN_MILLIS);
-            ClaimFilter.attach(sockets, socket);
+            FrameFilter.claims().attach(sockets, socket);
             sockets.bind(socket, everywhere(protocol), LINK_ADDRESS_BYTES);
         } catch (LastErrorException e) {
             sockets.close(socket);

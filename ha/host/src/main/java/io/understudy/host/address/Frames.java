@@ -9,14 +9,14 @@ final class Frames {
 
     static final int ETHERTYPE_ARP = 0x0806;
     static final int ETHERTYPE_IPV6 = 0x86DD;
-    private static final int ETHERTYPE_IPV4 = 0x0800;
+    static final int ETHERTYPE_IPV4 = 0x0800;
     private static final int ETHERNET = 14;
     private static final int ARP = 28;
     private static final int REQUEST = 1;
     private static final int ANSWER = 2;
-    private static final int ICMPV6 = 58;
-    private static final int ADVERTISEMENT = 136;
-    private static final int SOLICITATION = 135;
+    static final int ICMPV6 = 58;
+    static final int ADVERTISEMENT = 136;
+    static final int SOLICITATION = 135;
     private static final int SOLICITATION_BYTES = 24;
     private static final int IPV6_HEADER = 40;
     private static final byte[] SOLICITED_NODE = {
@@ -27,9 +27,7 @@ final class Frames {
     private static final int TARGET_LINK_LAYER = 2;
     private static final int ADVERTISEMENT_BYTES = 32;
     private static final byte[] EVERYBODY = {-1, -1, -1, -1, -1, -1};
-    private static final byte[] ALL_NODES = {
-        (byte) 0xFF, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1
-    };
+    static final byte[] ALL_NODES = {(byte) 0xFF, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
     private static final byte[] ALL_NODES_MAC = {0x33, 0x33, 0, 0, 0, 1};
 
     private Frames() {}
@@ -122,7 +120,7 @@ final class Frames {
         return new byte[] {0x33, 0x33, group[12], group[13], group[14], group[15]};
     }
 
-    private static byte[] icmp(byte[] toMac, byte[] mac, byte[] from, byte[] to, byte[] message) {
+    static byte[] icmp(byte[] toMac, byte[] mac, byte[] from, byte[] to, byte[] message) {
         ByteBuffer frame = ByteBuffer.allocate(ETHERNET + IPV6_HEADER + message.length);
         frame.put(toMac).put(mac).putShort((short) ETHERTYPE_IPV6);
         frame.putInt(0x60000000).putShort((short) message.length);
@@ -132,9 +130,15 @@ final class Frames {
     }
 
     /** The Internet checksum over pseudo-header and message (RFC 4443 section 2.3). */
-    private static short checksum(byte[] source, byte[] destination, byte[] message) {
+    static short checksum(byte[] source, byte[] destination, byte[] message) {
         ByteBuffer all = ByteBuffer.allocate(40 + message.length);
-        all.put(source).put(destination).putInt(message.length).putInt(ICMPV6).put(message).flip();
+        all.put(source).put(destination).putInt(message.length).putInt(ICMPV6).put(message);
+        return checksum(all.array());
+    }
+
+    /** The Internet checksum of an even number of bytes (RFC 1071). */
+    static short checksum(byte[] bytes) {
+        ByteBuffer all = ByteBuffer.wrap(bytes);
         long sum = 0;
         while (all.hasRemaining()) {
             sum += all.getShort() & 0xFFFF;

@@ -12,19 +12,38 @@ import java.util.Optional;
 public final class ArbiterCheck {
     private ArbiterCheck() {}
 
-    /** Tests the arbiter of a pair whose other host is powered on. Blocks within a limit. */
-    public static void run(NodeConfiguration node) throws PhrasedIOException {
+    /**
+     * Tests the arbiter of a pair whose other host is powered on. Blocks within a limit.
+     *
+     * @return the device that holds the tokens, if the arbiter is {@code gateway}
+     */
+    public static Optional<Gateway.Neighbour> run(NodeConfiguration node)
+            throws PhrasedIOException {
         ArbiterSettings settings = node.arbiter().orElseThrow();
         refuseSeparateSubnets(node);
-        if (settings.kind() == Arbiter.GATEWAY || settings.gateway().isPresent()) {
-            Gateway.find(settings.gateway(), node.address(), List.of(node.otherVoter().address()))
-                    .test();
+        if (settings.kind() == Arbiter.GATEWAY) {
+            Gateway gateway = gateway(node);
+            try (TokenDevice device = TokenDevice.open(node, gateway.at(gateway.test()))) {
+                device.test();
+                return Optional.of(device.neighbour());
+            }
+        }
+        if (settings.gateway().isPresent()) {
+            gateway(node).test();
         }
         if (settings.kind() == Arbiter.SHARE) {
             Share.of(node, 0).orElseThrow().check();
         } else if (settings.kind() == Arbiter.FENCE) {
             FenceFiles.agent(settings).requireOn();
         }
+        return Optional.empty();
+    }
+
+    private static Gateway gateway(NodeConfiguration node) throws PhrasedIOException {
+        return Gateway.find(
+                node.arbiter().orElseThrow().gateway(),
+                node.address(),
+                List.of(node.otherVoter().address()));
     }
 
     private static void refuseSeparateSubnets(NodeConfiguration node) throws PhrasedIOException {
@@ -32,7 +51,7 @@ public final class ArbiterCheck {
         try {
             found = SeparateSubnets.find(node);
         } catch (IOException addressNotAssigned) {
-            // A replacement host may get its address later. The running node repeats this check.
+            // A replacement host may get its address later. Nodes in two subnets cannot arm.
             return;
         }
         if (found.isPresent()) {

@@ -24,6 +24,9 @@ public record Gateway(IpAddress address, Optional<Link> link) {
     /** An interface, and the address of this host from which requests are sent. */
     public record Link(String device, IpAddress source) {}
 
+    /** A gateway that has answered on an Ethernet interface of this host. */
+    public record Neighbour(IpAddress address, String device, String mac) {}
+
     /**
      * Finds the configured gateway, or else that of the default route, preferably on the interface
      * of the node's own address. For a node on loopback the default is loopback. Sends nothing.
@@ -52,16 +55,29 @@ public record Gateway(IpAddress address, Optional<Link> link) {
         }
     }
 
-    /** Checks that the gateway answers; takes about a second if it does not. */
-    public void test() throws PhrasedIOException {
+    /** Checks that the gateway answers, and returns its MAC address if it is a neighbour. */
+    public Optional<String> test() throws PhrasedIOException {
         try (GatewayProbe probe = new GatewayProbe(this)) {
+            boolean answered = false;
             for (int attempt = 0; attempt < TEST_ATTEMPTS; attempt++) {
-                if (probe.answers()) {
-                    return;
+                answered |= probe.answers(() -> {});
+                if (probe.mac().isPresent()) {
+                    return probe.mac();
                 }
+            }
+            if (answered) {
+                return Optional.empty();
             }
             throw new PhrasedIOException(probe.silence());
         }
+    }
+
+    /** Returns it as the neighbour with this MAC address; fails if it has none. */
+    Neighbour at(Optional<String> mac) throws PhrasedIOException {
+        if (mac.isEmpty()) {
+            throw new PhrasedIOException("heard.arbiter.gateway-off-link", address);
+        }
+        return new Neighbour(address, link.orElseThrow().device(), mac.get());
     }
 
     private boolean isNode(List<String> members) throws IOException {

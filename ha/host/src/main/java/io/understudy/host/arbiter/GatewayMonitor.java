@@ -17,19 +17,23 @@ public final class GatewayMonitor implements AutoCloseable {
     private final Optional<String> configured;
     private final String ownAddress;
     private final List<String> members;
+    private final Thread thread;
     private volatile Optional<AnswerStreak> streak = Optional.empty();
     private volatile Optional<Phrase> failure = Optional.empty();
-    private volatile Optional<String> mac = Optional.empty();
+    private volatile Optional<Moment> pingedAt = Optional.empty();
+    private volatile Optional<Sighting> sighting = Optional.empty();
+    private volatile Optional<Runnable> waiter = Optional.empty();
     private volatile boolean closed;
-    private Optional<Gateway> answered = Optional.empty();
+
+    /** The gateway that has answered, with its last known MAC address. */
+    private record Sighting(Gateway gateway, Optional<String> mac) {}
 
     /** Starts probing; the arguments are those of {@link Gateway#find}. */
     public GatewayMonitor(Optional<String> configured, String ownAddress, List<String> members) {
         this.configured = configured;
         this.ownAddress = ownAddress;
         this.members = List.copyOf(members);
-        Thread thread = Threads.named("gateway-monitor").newThread(this::run);
-        thread.setPriority(Thread.MAX_PRIORITY);
+        thread = Threads.createUrgent("gateway-monitor", this::run);
         thread.start();
     }
 
@@ -43,9 +47,24 @@ public final class GatewayMonitor implements AutoCloseable {
         return streak.isPresent();
     }
 
-    /** Returns the gateway's last known MAC address. */
-    public Optional<String> mac() {
-        return mac;
+    /** Returns when the last answered ping was sent; empty if none ever was. */
+    public Optional<Moment> pingedAt() {
+        return pingedAt;
+    }
+
+    /** Sends the next ping at once, and runs the action when one has been answered. */
+    public void ping(Runnable answered) {
+        boolean first = waiter.isEmpty();
+        waiter = Optional.of(answered);
+        if (first) {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    /** Returns the gateway, once it {@link #hasAnswered}; fails unless it is a neighbour. */
+    Gateway.Neighbour neighbour() throws PhrasedIOException {
+        Sighting last = sighting.orElseThrow();
+        return last.gateway().at(last.mac());
     }
 
     /** Returns why the gateway is lost. */
@@ -66,6 +85,7 @@ public final class GatewayMonitor implements AutoCloseable {
 
     /** A backup route on another interface must not hide the loss of the watched one. */
     private Gateway lookUp() throws PhrasedIOException {
+        Optional<Gateway> answered = sighting.map(Sighting::gateway);
         try {
             Gateway found = Gateway.find(configured, ownAddress, members);
             return answered.filter(known -> !device(known).equals(device(found))).orElse(found);
@@ -84,10 +104,11 @@ public final class GatewayMonitor implements AutoCloseable {
             while (!closed && misses < MISSES_BEFORE_LOOKUP) {
                 // An answer counts from its request, so a pause of this process is a gap.
                 Moment asked = new Moment(System.nanoTime());
-                if (probe.answers()) {
+                if (probe.answers(() -> pinged(asked))) {
                     misses = 0;
-                    answered = Optional.of(gateway);
-                    mac = probe.mac();
+                    if (probe.mac().isPresent() || sighting.isEmpty()) {
+                        sighting = Optional.of(new Sighting(gateway, probe.mac()));
+                    }
                     failure = Optional.empty();
                     streak =
                             Optional.of(
@@ -100,6 +121,13 @@ public final class GatewayMonitor implements AutoCloseable {
                         asked.plus(GatewayProbe.INTERVAL).nanos() - System.nanoTime());
             }
         }
+    }
+
+    private void pinged(Moment asked) {
+        pingedAt = Optional.of(asked);
+        Optional<Runnable> waiting = waiter;
+        waiter = Optional.empty();
+        waiting.ifPresent(Runnable::run);
     }
 
     @Override

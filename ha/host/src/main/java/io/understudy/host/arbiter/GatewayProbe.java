@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks a gateway for a sign of life: by ARP or neighbour solicitation where possible, otherwise by
- * ICMP echo or, without privileges, a TCP connection attempt. Not thread safe.
+ * Asks a gateway for a sign of life: by ICMP echo or, without privileges, a TCP connection attempt,
+ * and by ARP or neighbour solicitation where possible. Not thread safe.
  */
 final class GatewayProbe implements AutoCloseable {
     static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final long LEAST_WAIT_NANOS = 5_000_000;
     private static final System.Logger LOG = System.getLogger(GatewayProbe.class.getName());
 
     private final Gateway gateway;
@@ -34,20 +35,52 @@ final class GatewayProbe implements AutoCloseable {
         }
     }
 
-    /** Asks once and waits for at most {@link #INTERVAL}. */
-    boolean answers() {
+    /**
+     * Asks once and waits for at most about {@link #INTERVAL}.
+     *
+     * @param pinged run as soon as the echo has been answered
+     */
+    boolean answers(Runnable pinged) {
+        long end = System.nanoTime() + INTERVAL.toNanos();
+        boolean requested = request();
+        boolean echoed = ping();
+        if (echoed) {
+            pinged.run();
+        }
+        if (requested) {
+            mac = awaitMac(Duration.ofNanos(Math.max(end - System.nanoTime(), LEAST_WAIT_NANOS)));
+        }
+        return echoed || (requested && mac.isPresent());
+    }
+
+    private boolean request() {
         try {
-            if (neighbours.isEmpty()) {
-                return scopedAddress().isReachable((int) INTERVAL.toMillis());
+            if (neighbours.isPresent()) {
+                neighbours.get().discardAnswers();
+                // Unicast while it answers; a broadcast after each miss finds a replaced router.
+                neighbours
+                        .get()
+                        .request(gateway.link().orElseThrow().source(), gateway.address(), mac);
             }
-            NeighbourProbe probe = neighbours.get();
-            probe.discardAnswers();
-            // Unicast while it answers; a broadcast after each miss finds a replaced router.
-            probe.request(gateway.link().orElseThrow().source(), gateway.address(), mac);
-            mac = probe.answer(List.of(gateway.address()), any -> true, INTERVAL);
-            return mac.isPresent();
+            return neighbours.isPresent();
         } catch (IOException linkDown) {
             return false;
+        }
+    }
+
+    private boolean ping() {
+        try {
+            return scopedAddress().isReachable((int) INTERVAL.toMillis());
+        } catch (IOException blocked) {
+            return false;
+        }
+    }
+
+    private Optional<String> awaitMac(Duration limit) {
+        try {
+            return neighbours.orElseThrow().answer(List.of(gateway.address()), any -> true, limit);
+        } catch (IOException linkDown) {
+            return Optional.empty();
         }
     }
 

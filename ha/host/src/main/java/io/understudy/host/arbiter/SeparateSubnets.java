@@ -10,11 +10,8 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Optional;
 
-/**
- * The addresses of two nodes that use the gateway arbiter from different subnets. If the link
- * between the subnets fails, each node still reaches its gateway, and both become active.
- */
-public record SeparateSubnets(IpAddress own, IpAddress peer) {
+/** The addresses of two nodes in different subnets, which no neighbour table has both of. */
+record SeparateSubnets(IpAddress own, IpAddress peer) {
     private static final int IPV6_LINK_PREFIX = 64;
 
     /**
@@ -23,7 +20,7 @@ public record SeparateSubnets(IpAddress own, IpAddress peer) {
      * @return empty if the nodes share a subnet, or do not use the gateway arbiter
      * @throws IOException if this host does not have the node's address
      */
-    public static Optional<SeparateSubnets> find(NodeConfiguration node) throws IOException {
+    static Optional<SeparateSubnets> find(NodeConfiguration node) throws IOException {
         if (node.arbiter().filter(settings -> settings.kind() == Arbiter.GATEWAY).isEmpty()) {
             return Optional.empty();
         }

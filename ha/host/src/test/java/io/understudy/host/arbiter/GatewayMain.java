@@ -1,6 +1,5 @@
 package io.understudy.host.arbiter;
 
-import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
@@ -8,12 +7,11 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** Runs in a network namespace, and answers each line of {@link GatewayTest} with one line. */
 final class GatewayMain {
@@ -35,7 +33,7 @@ final class GatewayMain {
 
     private static Object answer(String own, String[] words) throws IOException {
         if (words[0].equals("check")) {
-            return check(words[1], words[2], words[3]);
+            return check(words);
         }
         Optional<String> configured = Optional.of(words[1]).filter(word -> !word.equals("default"));
         if (words[0].equals("test")) {
@@ -46,34 +44,24 @@ final class GatewayMain {
         GatewayMonitor monitor =
                 MONITORS.computeIfAbsent(
                         words[1], name -> new GatewayMonitor(configured, own, List.of(own)));
-        if (words[0].equals("answers")) {
-            return monitor.answers().isPresent();
-        }
-        return AddressProbe.peerAnswers(
-                List.of(VirtualAddress.parse(words[2] + " dev eth0").orElseThrow()),
-                Set.of(Arrays.copyOfRange(words, 3, words.length)),
-                monitor.mac());
+        return monitor.answers().isPresent();
     }
 
-    private static String check(String arbiter, String own, String peer) throws IOException {
-        ArbiterCheck.run(
-                NodeFile.read(
-                                Map.of(
-                                        "node.name",
-                                        "alpha",
-                                        "node.role",
-                                        "primary",
-                                        "node.address",
-                                        own,
-                                        "cluster.name",
-                                        "campus",
-                                        "cluster.secret-file",
-                                        "secret",
-                                        "cluster.members",
-                                        "alpha@" + own + ",beta@" + peer,
-                                        "cluster.casting-vote",
-                                        arbiter))
-                        .orThrow());
+    /** Takes the arbiter, both nodes' addresses, and further lines of the node file. */
+    private static String check(String[] words) throws IOException {
+        Map<String, String> file = new HashMap<>();
+        file.put("node.name", "alpha");
+        file.put("node.role", "primary");
+        file.put("node.address", words[2]);
+        file.put("cluster.name", "campus");
+        file.put("cluster.secret-file", "secret");
+        file.put("cluster.members", "alpha@" + words[2] + ",beta@" + words[3]);
+        file.put("cluster.casting-vote", words[1]);
+        Stream.of(words)
+                .skip(4)
+                .map(line -> line.split("=", 2))
+                .forEach(pair -> file.put("cluster." + pair[0], pair[1]));
+        ArbiterCheck.run(NodeFile.read(file).orThrow());
         return "usable";
     }
 }

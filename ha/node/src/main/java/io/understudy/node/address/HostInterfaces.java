@@ -7,13 +7,14 @@ import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.node.NodeName;
-import io.understudy.host.arbiter.AddressProbe;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,11 +55,22 @@ public final class HostInterfaces {
     /** Returns whether an interface of this host has a MAC address, lower case with colons. */
     public static boolean hasMac(String mac) {
         try {
-            return AddressProbe.ownMacs().contains(mac);
+            return ownMacs().contains(mac);
         } catch (SocketException e) {
             LOG.log(System.Logger.Level.WARNING, "this host's interfaces cannot be read", e);
             return false;
         }
+    }
+
+    /** Returns the MAC addresses of this host's interfaces. */
+    public static Set<String> ownMacs() throws SocketException {
+        Set<String> macs = new TreeSet<>();
+        for (NetworkInterface device : NetworkInterface.networkInterfaces().toList()) {
+            Optional.ofNullable(device.getHardwareAddress())
+                    .map(HexFormat.ofDelimiter(":")::formatHex)
+                    .ifPresent(macs::add);
+        }
+        return macs;
     }
 
     private static HostInterface of(NetworkInterface device) {

@@ -135,10 +135,14 @@ public final class VirtualAddresses {
                         .orElse(null));
     }
 
-    /** Returns what keeps the addresses from this host: nothing, or one failed fact. Any thread. */
-    public List<ServiceFacts> facts() {
+    /**
+     * Returns what keeps the addresses from this host: nothing, or one failed fact. Any thread.
+     *
+     * @param unreachable why clients cannot reach this host
+     */
+    public List<ServiceFacts> facts(Optional<Phrase> unreachable) {
         List<ServiceFacts> unfit = HostFitness.facts(configured.get(), guard, self);
-        return unfit.isEmpty() ? HostFitness.facts(lost()) : unfit;
+        return unfit.isEmpty() ? HostFitness.facts(lost().or(() -> unreachable)) : unfit;
     }
 
     /** Returns a problem if addresses that were taken have been missing for too long. */

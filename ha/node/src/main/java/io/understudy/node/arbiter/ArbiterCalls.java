@@ -8,13 +8,12 @@ import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
-import io.understudy.host.arbiter.AddressProbe;
 import io.understudy.host.arbiter.Share;
+import io.understudy.node.address.HostInterfaces;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** The calls between the arbiters of the two nodes. */
@@ -38,7 +37,7 @@ final class ArbiterCalls implements ArbiterPeer {
 
     /** Answers the other node's calls. */
     static void serve(PeerServer server, Supplier<Optional<Share>> share) {
-        server.handle(MemberLinks.MACS, request -> new Macs(AddressProbe.ownMacs()));
+        server.handle(MemberLinks.MACS, request -> new Macs(HostInterfaces.ownMacs()));
         server.handle(
                 RACE,
                 request -> {
@@ -55,8 +54,8 @@ final class ArbiterCalls implements ArbiterPeer {
     }
 
     @Override
-    public Optional<Set<String>> macs() {
-        return client.tryAsk(peer, MemberLinks.MACS, null, Peering.CALL_LIMIT).map(Macs::macs);
+    public boolean answers() {
+        return client.tryAsk(peer, MemberLinks.MACS, null, Peering.CALL_LIMIT).isPresent();
     }
 
     @Override

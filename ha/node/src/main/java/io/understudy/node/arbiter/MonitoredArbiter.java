@@ -3,8 +3,12 @@ package io.understudy.node.arbiter;
 import io.understudy.cluster.casting.Arbitration;
 import io.understudy.core.casting.AnswerStreak;
 import io.understudy.core.casting.ArbiterAnswer;
+import io.understudy.core.casting.GatewayFacts;
+import io.understudy.core.casting.GatewayListener;
+import io.understudy.core.casting.TokenStep;
 import io.understudy.core.time.Moment;
 import io.understudy.host.arbiter.GatewayMonitor;
+import io.understudy.host.arbiter.TokenMonitor;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -26,8 +30,10 @@ final class MonitoredArbiter implements Arbitration {
     private final Moment longAgo = now().minus(Duration.ofDays(1));
     private final ArbiterPolicy policy;
     private final GatewayMonitor gateway;
+    private final Optional<TokenMonitor> tokens;
     private final boolean needsGateway;
     private final BooleanSupplier peerHeard;
+    private volatile Runnable pinged = () -> {};
     private volatile Optional<Phrase> checkFailure = Optional.empty();
     private volatile Optional<Phrase> voteFailure = Optional.empty();
     private volatile Optional<Phrase> warning = Optional.empty();
@@ -45,18 +51,41 @@ final class MonitoredArbiter implements Arbitration {
     MonitoredArbiter(
             ArbiterPolicy policy,
             GatewayMonitor gateway,
+            Optional<TokenMonitor> tokens,
             boolean needsGateway,
             BooleanSupplier peerHeard) {
         this.policy = policy;
         this.gateway = gateway;
+        this.tokens = tokens;
         this.needsGateway = needsGateway;
         this.peerHeard = peerHeard;
         checks.scheduleWithFixedDelay(this::checkIfDue, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
-    public Optional<AnswerStreak> gateway() {
-        return watchesGateway() ? gateway.answers() : Optional.of(new AnswerStreak(longAgo, now()));
+    public void listen(GatewayListener listener) {
+        pinged = listener::pinged;
+        tokens.ifPresent(monitor -> monitor.start(listener));
+    }
+
+    @Override
+    public GatewayFacts gateway() {
+        return new GatewayFacts(
+                watchesGateway()
+                        ? gateway.answers()
+                        : Optional.of(new AnswerStreak(longAgo, now())),
+                gateway.pingedAt(),
+                tokens.flatMap(TokenMonitor::device));
+    }
+
+    @Override
+    public void ping() {
+        gateway.ping(pinged);
+    }
+
+    @Override
+    public void send(String device, TokenStep step) {
+        tokens.orElseThrow().send(device, step);
     }
 
     private boolean watchesGateway() {
@@ -64,7 +93,7 @@ final class MonitoredArbiter implements Arbitration {
     }
 
     @Override
-    public ArbiterAnswer ask(long term, boolean probeAddresses) {
+    public ArbiterAnswer ask(long term) {
         try {
             ArbiterAnswer answer = policy.ask(term);
             voteFailure = Optional.empty();
@@ -89,6 +118,7 @@ final class MonitoredArbiter implements Arbitration {
     public Optional<Phrase> problem() {
         return gateway.problem()
                 .filter(lost -> watchesGateway())
+                .or(() -> tokens.flatMap(TokenMonitor::problem))
                 .or(() -> checkFailure)
                 .or(() -> voteFailure)
                 .or(() -> warning);
@@ -135,6 +165,7 @@ final class MonitoredArbiter implements Arbitration {
     @Override
     public void close() {
         checks.shutdownNow();
+        tokens.ifPresent(TokenMonitor::close);
         gateway.close();
     }
 }

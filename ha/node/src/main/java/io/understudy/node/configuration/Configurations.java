@@ -15,6 +15,7 @@ import io.understudy.core.config.group.QuorumLoss;
 import io.understudy.core.config.group.TwoToOne;
 import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.config.groupfile.ValidationContext;
+import io.understudy.core.config.node.ArbiterSettings;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
@@ -48,6 +49,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The groups of the cluster: read from the replicated configuration, changed through it. */
 public final class Configurations {
@@ -91,17 +93,28 @@ public final class Configurations {
         this.node = node;
         this.replicated = replicated;
         this.witnesses = witnesses;
-        replicated.former().forEach(past::keep);
-        replicated.current().ifPresent(past::keep);
-        replicated.listen(past::keep);
+        known().forEach(past::keep);
+        replicated.listen(stored -> past.keep(read(stored)));
+    }
+
+    private Document read(Document stored) {
+        return StoredConfiguration.read(stored, node.get());
+    }
+
+    private Optional<Document> current() {
+        return replicated.current().map(this::read);
+    }
+
+    private List<Document> known() {
+        return Stream.concat(replicated.former().stream(), replicated.current().stream())
+                .map(this::read)
+                .toList();
     }
 
     /** Returns what knows from now on whose change went before something. */
     public RecentChanges recent(LongSupplier nanos) {
-        List<Document> known = new ArrayList<>(replicated.former());
-        replicated.current().ifPresent(known::add);
-        RecentChanges changes = new RecentChanges(known, Configurations::groups, nanos);
-        replicated.listen(changes::learned);
+        RecentChanges changes = new RecentChanges(known(), Configurations::groups, nanos);
+        replicated.listen(stored -> changes.learned(read(stored)));
         return changes;
     }
 
@@ -133,8 +146,7 @@ public final class Configurations {
     }
 
     public ConfigurationView view() {
-        return new ConfigurationView(
-                version(), replicated.current().map(Document::text).orElse(""));
+        return new ConfigurationView(version(), current().map(Document::text).orElse(""));
     }
 
     /** Returns the groups in force; none where the document in force cannot be read here. */
@@ -142,7 +154,7 @@ public final class Configurations {
         Optional<Document> current = replicated.current();
         String version = current.map(d -> d.version().toString()).orElse(NONE);
         if (!read.version().equals(version)) {
-            read = new Read(version, groups(current.orElseThrow().text()));
+            read = new Read(version, groups(read(current.orElseThrow()).text()));
         }
         return read.groups();
     }
@@ -152,7 +164,7 @@ public final class Configurations {
         return replicated
                 .atStart()
                 .filter(left -> !replicated.current().equals(Optional.of(left)))
-                .map(left -> groups(left.text()));
+                .map(left -> groups(read(left).text()));
     }
 
     /** Returns an instance in force. */
@@ -184,7 +196,7 @@ public final class Configurations {
             Optional<String> expected,
             Consoles consoles)
             throws InvalidConfigurationException, RefusedException {
-        Optional<Document> current = replicated.current();
+        Optional<Document> current = current();
         if (expected.isPresent() && !expected.get().equals(version())) {
             throw past.changed(expected.get(), current);
         }
@@ -253,7 +265,7 @@ public final class Configurations {
      */
     public ApplyView reshape(GroupConfiguration seen, GroupConfiguration wanted, String by)
             throws InvalidConfigurationException, RefusedException {
-        Optional<Document> current = replicated.current();
+        Optional<Document> current = current();
         List<GroupConfiguration> before = groups();
         if (!before.contains(seen)) {
             throw past.changed(NONE, current);
@@ -281,7 +293,7 @@ public final class Configurations {
     public PairingView pair(
             Map<String, Object> tree, Optional<String> expected, boolean dryRun, String by)
             throws InvalidConfigurationException, RefusedException {
-        Optional<Document> current = replicated.current();
+        Optional<Document> current = current();
         if (expected.isPresent() && !expected.get().equals(version())) {
             throw past.changed(expected.get(), current);
         }
@@ -326,11 +338,11 @@ public final class Configurations {
             List<Sentence> notices,
             String by)
             throws RefusedException {
-        String text = YamlDocument.write(after.stream().map(GroupFile::toTree).toList());
+        String text = StoredConfiguration.write(after);
         Outcome outcome = propose(current.map(Document::version), text, by);
         if (!outcome.accepted()) {
             String was = current.map(d -> d.version().toString()).orElse(NONE);
-            throw past.changed(was, outcome.current());
+            throw past.changed(was, outcome.current().map(this::read));
         }
         return new ApplyView(
                 outcome.current().orElseThrow().version().toString(), true, differences, notices);
@@ -349,7 +361,7 @@ public final class Configurations {
         if (!unsupported.isEmpty()) {
             throw new InvalidConfigurationException(unsupported);
         }
-        List<Problem> problems = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>(tokensIn(wanted));
         List<Sentence> notices = hostNotices(wanted, problems);
         notices.addAll(addressNotices(wanted, before, problems));
         if (!problems.isEmpty()) {
@@ -360,6 +372,24 @@ public final class Configurations {
                 .forEach(silent -> notices.add(notice("PUBLISH_NOT_CHECKED", silent)));
         notices.addAll(links.of(wanted));
         return notices;
+    }
+
+    /** A node that answers for a token would write its entry behind the vote's back. */
+    private List<Problem> tokensIn(List<GroupConfiguration> groups) {
+        List<String> tokens =
+                node.get().arbiter().map(ArbiterSettings::gatewayTokens).orElse(List.of());
+        return groups.stream()
+                .flatMap(group -> group.instances().stream())
+                .flatMap(instance -> instance.virtualAddresses().stream())
+                .map(virtual -> virtual.address().toString())
+                .filter(tokens::contains)
+                .map(
+                        token ->
+                                new Problem(
+                                        "addresses",
+                                        Phrase.of("is-token", token),
+                                        Phrase.of("write-other-address")))
+                .toList();
     }
 
     /**

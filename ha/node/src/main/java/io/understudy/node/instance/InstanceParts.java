@@ -337,7 +337,7 @@ public final class InstanceParts implements AutoCloseable {
         List<ServiceFacts> all = new ArrayList<>(services.facts());
         all.addAll(onBoth.facts());
         all.addAll(volumes.facts());
-        all.addAll(addresses.facts());
+        all.addAll(addresses.facts(made.unreachable().get()));
         all.addAll(made.health().facts(coming.isPresent()));
         all.addAll(made.surveys().facts(configured, coming.isPresent()));
         return all;

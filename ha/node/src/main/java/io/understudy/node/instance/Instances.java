@@ -39,6 +39,7 @@ import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.Seeds;
 import io.understudy.storage.replica.Upstream;
+import io.understudy.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,6 +64,7 @@ import java.util.stream.Stream;
  * @param passwordFor a purpose, the same on all members
  * @param publishing runs the calls to name servers, routing daemons and publish hooks
  * @param addressesCame told when those of an instance have come here
+ * @param unreachable why clients cannot reach this node, if they can reach the other one
  */
 public record Instances(
         NodeConfiguration node,
@@ -76,6 +78,7 @@ public record Instances(
         Volumes volumes,
         JdbcProber jdbc,
         Runnable addressesCame,
+        Supplier<Optional<Phrase>> unreachable,
         HookRunner.Listener hooks,
         ServedRecord served,
         FileReplication files,

@@ -78,6 +78,7 @@ public record UpgradeService(ProcedureContext context, ReleaseSwitch releases) i
                         "upgrade",
                         "check-configuration");
         check.environment().put("UNDERSTUDY_BUILD", build);
+        check.environment().put("UNDERSTUDY_ARBITER_WATCHED", "true");
         try {
             CommandResult result =
                     check.input(Objects.toString(context.configurations().view().document(), ""))

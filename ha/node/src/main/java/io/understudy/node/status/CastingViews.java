@@ -83,8 +83,8 @@ public final class CastingViews {
                 state.problem().orElse(null),
                 peerProblem,
                 state.settings().kind().name(),
-                state.peer().map(peer -> peer.configured().name()).orElse(null),
-                state.startAloneAfter().map(DurationText::format).orElse(null));
+                state.peer().map(peer -> peer.inNodeFile().name()).orElse(null),
+                state.settings().startAloneAfter().map(DurationText::format).orElse(null));
     }
 
     private NodeName peer() {

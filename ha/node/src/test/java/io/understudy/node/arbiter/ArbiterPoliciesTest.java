@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,13 +40,15 @@ class ArbiterPoliciesTest {
     private final ArbiterPeer peer =
             new ArbiterPeer() {
                 @Override
-                public Optional<Set<String>> macs() {
-                    return peerRuns.getAsBoolean() ? Optional.of(Set.of()) : Optional.empty();
+                public boolean answers() {
+                    return peerRuns.getAsBoolean();
                 }
 
                 @Override
                 public Optional<String> race(String id) {
-                    return macs().map(any -> assertDoesNotThrow(() -> beta().race(id)));
+                    return answers()
+                            ? Optional.of(assertDoesNotThrow(() -> beta().race(id)))
+                            : Optional.empty();
                 }
             };
 
@@ -93,6 +94,7 @@ class ArbiterPoliciesTest {
         return new ArbiterSettings(
                 Arbiter.FENCE,
                 Optional.empty(),
+                List.of(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(data + "/agent"),
@@ -146,15 +148,15 @@ class ArbiterPoliciesTest {
         beta().prepare();
         GatewayMonitor loopback = new GatewayMonitor(Optional.empty(), "127.0.0.1", List.of());
         try (MonitoredArbiter arbiter =
-                new MonitoredArbiter(share(), loopback, false, () -> true)) {
+                new MonitoredArbiter(share(), loopback, Optional.empty(), false, () -> true)) {
             await().atMost(Duration.ofMinutes(1))
                     .until(
                             () -> arbiter.problem().map(Phrase::key),
                             Optional.of("heard.arbiter.share-separate")::equals);
-            assertEquals(ArbiterAnswer.UNAVAILABLE, arbiter.ask(1, false));
+            assertEquals(ArbiterAnswer.UNAVAILABLE, arbiter.ask(1));
             peerMount = mount;
             await().atMost(Duration.ofMinutes(1)).until(() -> arbiter.problem().isEmpty());
-            assertEquals(ArbiterAnswer.GRANTED, arbiter.ask(1, false));
+            assertEquals(ArbiterAnswer.GRANTED, arbiter.ask(1));
         }
     }
 

@@ -102,7 +102,9 @@ public final class ArbiterCommands {
 
         @Override
         void run(NodeSetup setup, ArbiterSettings settings) throws IOException {
-            ArbiterCheck.run(setup.node());
+            ArbiterCheck.run(setup.node())
+                    .ifPresent(
+                            device -> console.say("setup.device", device.address(), device.mac()));
             if (settings.kind() == Arbiter.FENCE) {
                 new FenceDrill(setup.data()).requirePassed(agent(settings));
             }

@@ -135,6 +135,11 @@ final class Interview {
                 : question.problem().apply(known, answer);
     }
 
+    /** Returns whether a person answers. */
+    boolean asks() {
+        return answers != null;
+    }
+
     /** Returns whether a person agrees; yes where nobody is asked. */
     boolean agrees(String key) {
         if (answers == null) {

@@ -8,6 +8,7 @@ import io.understudy.cli.remote.NodeSetup;
 import io.understudy.cluster.join.Joining;
 import io.understudy.cluster.member.MemberDisk;
 import io.understudy.cluster.tls.MemberTls;
+import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
@@ -77,8 +78,12 @@ public final class JoinCommand implements Callable<Integer> {
             Joining.Membership told = joining.take(seat.name());
             NodeConfiguration self = NodeFile.read(told.nodeFile()).orThrow();
             ArbiterSetup protection = new ArbiterSetup(console, self);
-            // The seat stays free if this fails, so the same code works again.
-            protection.check();
+            if (protection.uses(Arbiter.GATEWAY) && (recover || !told.files().isEmpty())) {
+                protection.warnOfGateway();
+            } else {
+                // The seat stays free if this fails, so the same code works again.
+                protection.check();
+            }
             Path data = directory.resolve(self.dataDirectory());
             boolean complete = RestoredHost.receive(console, told, data);
             boolean start = !noStart && complete && HostFiles.canStart();

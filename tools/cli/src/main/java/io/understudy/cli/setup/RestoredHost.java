@@ -23,8 +23,10 @@ public record RestoredHost(Console console, Path nodeFile) {
     /** Marks the share of a pair without a witness, and tests the arbiter. */
     public static void prepareArbiter(Console console, NodeConfiguration self) {
         ArbiterSetup arbiter = new ArbiterSetup(console, self);
-        // A fence agent cannot be tested yet: its options are still in the archive.
-        if (!arbiter.uses(Arbiter.FENCE)) {
+        if (arbiter.uses(Arbiter.GATEWAY)) {
+            arbiter.warnOfGateway();
+        } else if (!arbiter.uses(Arbiter.FENCE)) {
+            // A fence agent cannot be tested yet: its options are still in the archive.
             arbiter.prepare(arbiter.uses(Arbiter.SHARE) ? "archive.share" : "archive.arbiter");
         }
     }

@@ -8,10 +8,11 @@ import io.understudy.cli.node.Distribution;
 import io.understudy.cli.remote.NodeSetup;
 import io.understudy.cli.setup.Interview.Question;
 import io.understudy.cluster.peer.Secret;
+import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
-import io.understudy.core.config.parse.ConfigSyntax;
+import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
 import java.io.IOException;
 import java.io.InputStream;
@@ -97,16 +98,7 @@ public final class SetupCommand implements Callable<Integer> {
         }
         Map<String, String> answers = arbiter.given();
         answers.putAll(interview.ask(questions(), given()));
-        Plan plan = Plan.of(answers);
-        plan.problems()
-                .ifPresent(
-                        all -> {
-                            throw new Failure(
-                                    ExitCode.USAGE,
-                                    console.messages().text("setup.wrong"),
-                                    console.messages().text("setup.wrong.next"),
-                                    console.told(all));
-                        });
+        Plan plan = provenPlan(interview, answers);
         NodeConfiguration self = NodeFile.read(plan.own()).orThrow();
         console.say("setup.summary", files.nodeFile(self.role()));
         plan.own().forEach((key, value) -> console.out().println("  " + key + "=" + value));
@@ -115,7 +107,9 @@ public final class SetupCommand implements Callable<Integer> {
         if (!interview.agrees("setup.write")) {
             throw console.failure(ExitCode.FAILED, "setup.nothing");
         }
-        protection.prepare();
+        if (!protection.uses(Arbiter.GATEWAY)) {
+            protection.prepare("setup.arbiter");
+        }
         String secret = Secret.fresh();
         Path nodeFile = files.write(self.role(), plan.own(), secret);
         firstGroup(files, answers, plan);
@@ -143,7 +137,44 @@ public final class SetupCommand implements Callable<Integer> {
         if (started && !FirstLink.show(console, setup, "")) {
             console.say("setup.no-link", "understudy access users link");
         }
+        if (started && protection.uses(Arbiter.GATEWAY)) {
+            protection.awaitArmed(setup);
+        }
         return ExitCode.DONE;
+    }
+
+    /** Tests the gateway, and asks for another arbiter until one passes. */
+    private Plan provenPlan(Interview interview, Map<String, String> answers) {
+        Question another =
+                new Question(
+                        "arbiter",
+                        known -> Optional.empty(),
+                        (known, text) ->
+                                unless(
+                                        ArbiterOptions.optionFor(text).isPresent(),
+                                        "setup.no-arbiter"));
+        while (true) {
+            Plan plan = checkedPlan(answers);
+            if (new ArbiterSetup(console, NodeFile.read(plan.own()).orThrow()).accepts(interview)) {
+                return plan;
+            }
+            String choice = interview.ask(List.of(another), Map.of()).get("arbiter");
+            answers.remove("casting-vote");
+            answers.put(ArbiterOptions.optionFor(choice).orElseThrow(), choice);
+        }
+    }
+
+    private Plan checkedPlan(Map<String, String> answers) {
+        Plan plan = Plan.of(answers);
+        Optional<List<Problem>> problems = plan.problems();
+        if (problems.isPresent()) {
+            throw new Failure(
+                    ExitCode.USAGE,
+                    console.messages().text("setup.wrong"),
+                    console.messages().text("setup.wrong.next"),
+                    console.told(problems.get()));
+        }
+        return plan;
     }
 
     private Map<String, String> given() {
@@ -221,9 +252,8 @@ public final class SetupCommand implements Callable<Integer> {
         if (path.isEmpty()) {
             return Optional.empty();
         }
-        boolean mounted = path.startsWith("/") && !path.startsWith("//");
         return unless(arbiter.allowShare(), "setup.share-unused")
-                .or(() -> unless(mounted || ConfigSyntax.isRcloneRemote(path), "setup.no-share"));
+                .or(() -> unless(ArbiterOptions.isShare(path), "setup.no-share"));
     }
 
     private static String afterAt(String member) {

@@ -324,7 +324,7 @@ public final class StatusScreen {
         }
         if (instance.promotable()) {
             String yes = words.text("status.promotable", instance.promotableNode());
-            wrapped(4, yes + takeover(instance), style::good);
+            wrapped(4, yes + automatic(instance) + takeover(instance), style::good);
         } else {
             wrapped(
                     4,
@@ -334,6 +334,15 @@ public final class StatusScreen {
                             obstacles(instance.promotableReasons(), instance.promotableNode())),
                     style::warning);
         }
+    }
+
+    private String automatic(ClusterView.Instance instance) {
+        return " "
+                + words.text(needsOperator(instance) ? "status.not-automatic" : "status.automatic");
+    }
+
+    private boolean needsOperator(ClusterView.Instance instance) {
+        return casting != null && !casting.continuesAlone(instance.promotableNode());
     }
 
     private String takeover(ClusterView.Instance instance) {
@@ -348,7 +357,7 @@ public final class StatusScreen {
 
     private String takeover(ClusterView.Instance instance, ClusterView.Takeover cost) {
         String pause = Durations.show(cost.expectedMillis());
-        if (casting != null && !casting.continuesAlone(instance.promotableNode())) {
+        if (needsOperator(instance)) {
             return " " + words.text("status.takeover-operator", pause);
         }
         String longest = Durations.show(cost.longestMillis());

@@ -143,6 +143,9 @@ public final class WitnessCommands {
         @Option(names = "--gateway", paramLabel = "ADDRESS")
         private String gateway;
 
+        @Option(names = "--gateway-tokens", paramLabel = "ADDRESS,ADDRESS")
+        private String gatewayTokens;
+
         @Option(names = "--share", paramLabel = "DIR|REMOTE")
         private String share;
 
@@ -162,6 +165,7 @@ public final class WitnessCommands {
             body.put("name", name);
             body.put("castingVote", castingVote);
             body.put("gateway", gateway);
+            body.put("gatewayTokens", gatewayTokens);
             body.put("share", share);
             body.put("fenceAgent", fenceAgent);
             body.put("fenceOptionsFile", fenceOptionsFile);

@@ -151,13 +151,22 @@ class SetupTest {
     }
 
     @Test
-    void twoHostsGetTheGatewayAndInviteANode() throws IOException {
+    void aGatewayThatHoldsNoTokensIsRefusedWithTheChoices() throws IOException {
         Terminal terminal = terminal();
-        assertEquals(ExitCode.DONE, terminal.run(setupOfTwo("--no-wait")), terminal::err);
-        assertTrue(terminal.out().contains("both may become active"), terminal.out());
-        OpenSeat invited = OpenSeat.besides(read("alpha/node.properties")).get(0);
+        assertEquals(ExitCode.FAILED, terminal.run(setupOfTwo("--no-wait")));
+        assertTrue(terminal.err().contains("127.0.0.1 cannot hold tokens"), terminal.err());
+        assertTrue(terminal.err().contains("--casting-vote operator"), terminal.err());
+        assertFalse(Files.exists(root.resolve("alpha")));
+    }
+
+    @Test
+    void anotherArbiterIsAskedForUntilOnePasses() throws IOException {
+        Path share = Files.createDirectory(root.resolve("share"));
+        String out = interview("two", "\n\n\n\n\ncoin\n127.0.0.8,127.0.0.9\n" + share + "\n\n");
+        assertEquals(2, out.split("cannot hold tokens", -1).length - 1, out);
+        OpenSeat invited = OpenSeat.besides(read("two/node.properties")).get(0);
         assertEquals("secondary", invited.role());
-        assertEquals("gateway", invited.nodeFile().get("cluster.casting-vote"));
+        assertEquals("share", invited.nodeFile().get("cluster.casting-vote"));
     }
 
     @Test
@@ -168,6 +177,7 @@ class SetupTest {
                         setupOfTwo("--share=//nas/quorum"),
                         setupOfTwo("--share=" + root, "--casting-vote=operator"),
                         setupOfTwo("--casting-vote=fence"),
+                        setupOfTwo("--gateway-tokens=10.0.0.8,10.0.0.8"),
                         setupOfTwo("--casting-vote=coin"))) {
             assertEquals(ExitCode.USAGE, terminal().run(words), String.join(" ", words));
         }
@@ -176,7 +186,7 @@ class SetupTest {
 
     @Test
     void theShareIsAskedForOnlyWithoutAWitness() {
-        assertTrue(interview("two", "\n\n\n\n\n\n").contains("/mnt/quorum"));
+        assertTrue(interview("two", "\n\n\n\n\noperator\n\n").contains("/mnt/quorum"));
         assertFalse(interview("three", "third@127.86.0.3\n\n\n\n\n").contains("/mnt/quorum"));
     }
 

@@ -53,6 +53,20 @@ public record GroupConfiguration(
                 newInstances);
     }
 
+    /** Returns the same group with other timers. */
+    public GroupConfiguration with(Timers newTimers) {
+        return new GroupConfiguration(
+                name,
+                description,
+                nodes,
+                assignment,
+                newTimers,
+                failover,
+                fallback,
+                onQuorumLoss,
+                instances);
+    }
+
     /** How instances (and users) are spread over the nodes. */
     public enum Assignment {
         /** All instances are at home on the first node. */

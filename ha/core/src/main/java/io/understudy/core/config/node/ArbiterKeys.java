@@ -18,6 +18,7 @@ final class ArbiterKeys {
 
     private static final String KIND = "cluster.casting-vote";
     private static final String GATEWAY = "cluster.gateway";
+    private static final String TOKENS = "cluster.gateway-tokens";
     static final String SHARE = "cluster.share";
     static final String RCLONE_CONFIG = "cluster.rclone-config";
     static final String FENCE_AGENT = "cluster.fence-agent";
@@ -28,6 +29,7 @@ final class ArbiterKeys {
             List.of(
                     KIND,
                     GATEWAY,
+                    TOKENS,
                     SHARE,
                     RCLONE_CONFIG,
                     FENCE_AGENT,
@@ -57,6 +59,7 @@ final class ArbiterKeys {
         return switch (key) {
             case KIND -> Optional.of(ConfigSyntax.of(settings.kind()));
             case GATEWAY -> settings.gateway();
+            case TOKENS -> Optional.of(String.join(",", settings.gatewayTokens()));
             case SHARE -> settings.share();
             case RCLONE_CONFIG -> settings.rcloneConfig();
             case FENCE_AGENT -> settings.fenceAgent();
@@ -130,12 +133,36 @@ final class ArbiterKeys {
                 new ArbiterSettings(
                         kind,
                         gateway,
+                        tokens(members),
                         share(),
                         path(RCLONE_CONFIG),
                         value(FENCE_AGENT),
                         path(FENCE_OPTIONS),
                         fenceTime(),
                         startAlone));
+    }
+
+    private List<String> tokens(List<NodeConfiguration.Member> members) {
+        Function<String, Optional<List<String>>> parser =
+                text -> {
+                    String[] written = text.split(",", -1);
+                    List<String> usable =
+                            Arrays.stream(written)
+                                    .flatMap(one -> IpAddress.parse(one.strip()).stream())
+                                    .filter(one -> one.isHost() && !one.isV6())
+                                    .map(IpAddress::toString)
+                                    .filter(
+                                            one ->
+                                                    members.stream()
+                                                            .noneMatch(
+                                                                    m -> m.address().equals(one)))
+                                    .distinct()
+                                    .toList();
+                    return Optional.of(usable)
+                            .filter(two -> written.length == 2 && two.size() == 2);
+                };
+        return parse(TOKENS, "is-plain", Phrase.of("write-gateway-tokens"), parser)
+                .orElse(List.of());
     }
 
     private Optional<String> share() {

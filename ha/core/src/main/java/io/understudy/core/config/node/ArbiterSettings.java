@@ -2,6 +2,7 @@ package io.understudy.core.config.node;
 
 import io.understudy.core.casting.Arbiter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,6 +10,7 @@ import java.util.Optional;
  *
  * @param kind the arbiter
  * @param gateway the address to watch; empty for that of the default route
+ * @param gatewayTokens two IPv4 addresses; empty for IPv6 link-local ones
  * @param share the directory on the share: an absolute path, or an rclone remote
  * @param rcloneConfig the file that describes that remote; empty for the default
  * @param fenceAgent the name or path of the fence agent
@@ -19,6 +21,7 @@ import java.util.Optional;
 public record ArbiterSettings(
         Arbiter kind,
         Optional<String> gateway,
+        List<String> gatewayTokens,
         Optional<String> share,
         Optional<String> rcloneConfig,
         Optional<String> fenceAgent,
