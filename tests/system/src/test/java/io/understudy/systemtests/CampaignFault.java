@@ -3,6 +3,7 @@ package io.understudy.systemtests;
 import static io.understudy.systemtests.Layout.WITNESS;
 
 import io.understudy.systemtests.CampaignNotes.Unsent;
+import io.understudy.systemtests.lab.Wires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,11 +43,23 @@ enum CampaignFault {
                 site.lab().firewall();
                 return site.lab()::pass;
             }),
-    /** With two servers this is the gateway's documented split, so it needs a witness. */
     SEPARATE_NODES(
             (site, host, random) -> {
                 site.lab().separateNodes();
                 return site.lab()::pass;
+            }),
+    ONE_WAY(
+            (site, host, random) -> {
+                site.lab().separateOneWay(host);
+                return site.lab()::pass;
+            }),
+    OWN_FIREWALL((site, host, random) -> site.lab().closeFirewall(host)::run),
+    SPLIT_SWITCH((site, host, random) -> site.lab().splitSwitch(host)::run),
+    GATEWAY_REBOOT(
+            (site, host, random) -> {
+                site.lab().unplug(Wires.GATEWAY);
+                site.lab().run(Wires.GATEWAY, "ip", "neighbour", "flush", "all");
+                return () -> site.lab().plug(Wires.GATEWAY);
             }),
     PAUSE(
             (site, host, random) -> {
@@ -143,7 +156,7 @@ enum CampaignFault {
             return appliesToWitness();
         }
         return switch (this) {
-            case SEPARATE_NODES -> site.members().contains(WITNESS);
+            case SPLIT_SWITCH, GATEWAY_REBOOT -> !site.members().contains(WITNESS);
             case RESTART_ON_STANDBY -> !host.equals(roles.notesActive());
             default -> true;
         };
@@ -151,10 +164,10 @@ enum CampaignFault {
 
     /**
      * Returns whether no second fault may overlap it. The manual has the other node running while
-     * one is set back.
+     * one is set back, and the lab's switch splits in one place.
      */
     boolean comesAlone() {
-        return this == REVERT_SNAPSHOT || this == POWER_LOSS_OF_BOTH;
+        return this == REVERT_SNAPSHOT || this == POWER_LOSS_OF_BOTH || this == SPLIT_SWITCH;
     }
 
     /** Returns what it may do to unsent notes, if no other fault overlaps it. */

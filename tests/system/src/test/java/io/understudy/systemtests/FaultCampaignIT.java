@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -60,9 +59,6 @@ class FaultCampaignIT {
 
     private static final int NAMED_SECONDS = 12;
     private static final int WITH_OVERLAP_PERCENT = 30;
-
-    /** By then a standby behind a firewall has seen that the active node goes on alone. */
-    private static final int SECONDS_TO_NOTICE_A_KEEPER = 4;
 
     /** 144 MB, which PostgreSQL keeps anyway. The trials would take 40 minutes to write as much. */
     private static final String FILL_RETAINED_WAL =
@@ -105,7 +101,7 @@ class FaultCampaignIT {
             long end = System.nanoTime() + TIME.toNanos();
             try {
                 if (!witness && named.isEmpty()) {
-                    splitTrial(site, usage);
+                    cutThenPowerLoss(site, usage);
                 }
                 for (CampaignFault fault : named) {
                     namedTrial(site, fault, usage);
@@ -128,14 +124,15 @@ class FaultCampaignIT {
         }
     }
 
-    /** Causes a {@link CampaignSplit}, which the random trials seldom do. */
-    private static void splitTrial(CampaignSite site, CampaignUsage usage) throws IOException {
+    /** The active node goes on alone and then fails, which the random trials seldom do. */
+    private static void cutThenPowerLoss(CampaignSite site, CampaignUsage usage)
+            throws IOException {
         Roles roles = site.awaitRedundancy();
         List<Hit> hits =
                 List.of(
                         new Hit(CampaignFault.FIREWALL, Layout.other(roles.active()), 3),
                         new Hit(CampaignFault.POWER_LOSS, roles.active(), NAMED_SECONDS));
-        report(describe("split", roles, hits), trial(site, hits, new Random(SEED)), usage);
+        report(describe("alone", roles, hits), trial(site, hits, new Random(SEED)), usage);
     }
 
     /** Hits the active node, or else the standby. */
@@ -146,7 +143,10 @@ class FaultCampaignIT {
                 Stream.of(roles.active(), Layout.other(roles.active()))
                         .filter(node -> fault.canHit(site, roles, node))
                         .findFirst()
-                        .orElseThrow(() -> new AssertionError(fault + " needs a witness"));
+                        .orElseThrow(
+                                () ->
+                                        new AssertionError(
+                                                fault + " needs the other kind of cluster"));
         List<Hit> hits = List.of(new Hit(fault, host, NAMED_SECONDS));
         report(describe("named", roles, hits), trial(site, hits, new Random(SEED)), usage);
     }
@@ -213,7 +213,6 @@ class FaultCampaignIT {
             throws IOException {
         RadiusLogins logins = RadiusLogins.start(site.start().pair());
         String outcome;
-        String split;
         try (CampaignSessions sessions = new CampaignSessions(site);
                 ClientLoop notes = site.notes().startWriting();
                 WriteLoad load = site.start().startWriting()) {
@@ -223,7 +222,7 @@ class FaultCampaignIT {
             try (checker) {
                 injectAndRepair(site, hits, random);
                 Await.withoutRetry(site::awaitRedundancy);
-                split = checkRows(site, hits, load);
+                load.assertNothingLost();
                 long repaired = System.nanoTime();
                 Await.withoutRetry(() -> notes.awaitServed(repaired));
             }
@@ -255,27 +254,7 @@ class FaultCampaignIT {
         return outcome
                 + "\t"
                 + logins.stop().stream().filter(login -> !login.startsWith("accepted ")).count()
-                + " failed logins"
-                + split;
-    }
-
-    /** Returns a remark for the journal if rows were set aside by a split. */
-    private static String checkRows(CampaignSite site, List<Hit> hits, WriteLoad load)
-            throws IOException {
-        boolean maySplit =
-                !site.members().contains(WITNESS)
-                        && hits.size() == 2
-                        && hits.get(0).fault() == CampaignFault.FIREWALL
-                        && hits.get(0).seconds() < SECONDS_TO_NOTICE_A_KEEPER;
-        Optional<CampaignSplit> split = maySplit ? CampaignSplit.find(site) : Optional.empty();
-        if (split.isEmpty()) {
-            load.assertNothingLost();
-            return "";
-        }
-        Await.withoutRetry(load::awaitWrites);
-        List<Long> missing = load.lostBefore(System.nanoTime());
-        split.get().assertKeptAndDrop(missing);
-        return "\ta split kept " + missing.size() + " rows";
+                + " failed logins";
     }
 
     private static void injectAndRepair(CampaignSite site, List<Hit> hits, Random random)

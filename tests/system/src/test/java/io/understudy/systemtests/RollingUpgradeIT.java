@@ -54,13 +54,33 @@ class RollingUpgradeIT {
         oldBuild = site.installedBuild(ALPHA);
         RadiusLogins logins = RadiusLogins.start(site.pair());
 
-        follow("Upgrade with one command", RollingUpgradeIT::typeOnReadyPair);
+        follow(
+                "Upgrade with one command",
+                (host, lines) -> {
+                    if (lines.contains("upgrade plan")) {
+                        assertAGatewayWithoutTokensIsRefused();
+                    }
+                    typeOnReadyPair(host, lines);
+                });
 
         newBuild = site.installedBuild(ALPHA);
         assertNotEquals(oldBuild, newBuild);
         assertEquals(ALPHA, site.quickStart().awaitRedundancy());
         assertBothRun(newBuild);
+        site.pair().awaitOutput(ALPHA, "understudy status", "Failover is automatic");
+        String groups = site.type(ALPHA, "understudy config show");
+        assertTrue(groups.contains("lease: 3s"), groups);
         site.assertNothingLost(logins, "an upgrade from " + ReleasedBuild.VERSION);
+    }
+
+    private static void assertAGatewayWithoutTokensIsRefused() {
+        site.quickStart().bringHome();
+        site.hosts().lab().run(Wires.GATEWAY, "sysctl", "net.ipv6.icmp.echo_ignore_all=1");
+        String refusal = site.type(ALPHA, "understudy cluster upgrade plan", 1);
+        site.hosts().lab().run(Wires.GATEWAY, "sysctl", "net.ipv6.icmp.echo_ignore_all=0");
+        System.out.println(refusal);
+        assertTrue(refusal.contains("does not answer pings from the token"), refusal);
+        assertTrue(refusal.contains("cluster.casting-vote=operator"), refusal);
     }
 
     /** Continues the first test, or begins with it if that runs in another JVM. */

@@ -1,11 +1,14 @@
 package io.understudy.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.systemtests.lab.Wires;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
@@ -48,6 +51,40 @@ class TwoServersGuideIT {
             String alone = awaitStatus(FAILED_OVER);
             assertTrue(alone.contains("beta runs alone"), alone);
             assertEquals(2, BareHosts.follow(halves[1], this::type));
+        }
+    }
+
+    @Test
+    void aGatewayWithoutIpv6NeedsTokensThatWorkForBothNodes() throws Exception {
+        BareHosts.obstacle().ifPresent(Assumptions::abort);
+        try (BareHosts made = BareHosts.makeTwoServers()) {
+            hosts = made;
+            hosts.install();
+            hosts.lab().run(Wires.GATEWAY, "sysctl", "net.ipv6.conf.all.disable_ipv6=1");
+            String line = "understudy setup --name alpha --other beta@10.77.0.2 --yes";
+            String refusal = hosts.at(Layout.ALPHA).type(line).output();
+            assertTrue(refusal.contains("does not answer over IPv6"), refusal);
+            assertTrue(refusal.contains("--gateway-tokens"), refusal);
+
+            // Each host's own test passes, but beta cannot read its token.
+            String rule =
+                    "add table ip t; add chain ip t in { type filter hook input priority 0; }; add rule ip t in ether saddr %s ip saddr 10.77.0.242 drop";
+            hosts.lab()
+                    .run(
+                            Wires.GATEWAY,
+                            "nft",
+                            rule.formatted(hosts.lab().hardwareAddress(Layout.BETA)));
+            type(Layout.ALPHA, line + " --gateway-tokens 10.77.0.241,10.77.0.242");
+            type(Layout.BETA, "understudy join 196G-00FJ-MX6X-9EDD-1RDP");
+            assertThrows(CompletionException.class, setup::join);
+            String unproven = hosts.type(Layout.ALPHA, "cat shown");
+            assertTrue(unproven.contains("its failover is manual"), unproven);
+            awaitStatus("Protected by the operator");
+
+            hosts.lab().run(Wires.GATEWAY, "nft", "flush ruleset");
+            awaitStatus("Protected by the gateway");
+            String check = hosts.type(Layout.BETA, "understudy cluster arbiter check");
+            assertTrue(check.contains("The arbiter gateway works"), check);
         }
     }
 

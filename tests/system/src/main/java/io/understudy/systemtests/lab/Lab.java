@@ -286,6 +286,43 @@ public final class Lab implements AutoCloseable {
         wires.firewall();
     }
 
+    /** What a node sends to the other one is lost. */
+    public void separateOneWay(String from) {
+        wires.separateOneWay(from);
+    }
+
+    /** Gives a node a half of the switch with a second gateway; returns what ends that. */
+    public Runnable splitSwitch(String node) {
+        return wires.splitSwitch(node);
+    }
+
+    /**
+     * Drops IP packets in a host's own firewall, in both directions; returns what ends that.
+     *
+     * @param spared IPv4 addresses whose traffic passes
+     */
+    public Runnable closeFirewall(String host, String... spared) {
+        String addresses = String.join(", ", spared);
+        String rules =
+                """
+                table inet closed {
+                    chain in { type filter hook input priority -10; iif lo accept; %s drop; }
+                    chain out { type filter hook output priority -10; oif lo accept; %s drop; }
+                }
+                """
+                        .formatted(
+                                spared.length == 0 ? "" : "ip saddr { " + addresses + " } accept;",
+                                spared.length == 0 ? "" : "ip daddr { " + addresses + " } accept;");
+        run(host, "nft", rules);
+        // The host may have booted meanwhile.
+        return () -> run(host, "nft", "add table inet closed; delete table inet closed");
+    }
+
+    /** Runs a command with a host's network, and returns its output. */
+    public String run(String host, String... command) {
+        return Tool.run("", place(host).command(List.of(command)));
+    }
+
     /** Nothing passes by the direct link. */
     public void separateDirect() {
         wires.separateDirect();

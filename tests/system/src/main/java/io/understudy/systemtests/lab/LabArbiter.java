@@ -12,6 +12,8 @@ import java.util.Locale;
 public enum LabArbiter {
     /** The lab's router, which the nodes find by their default route. */
     GATEWAY,
+    /** The same with IPv4 tokens. */
+    GATEWAY_IPV4,
     /** A local directory that both hosts see. */
     SHARE,
     /** No automatic arbiter. */
@@ -52,6 +54,7 @@ public enum LabArbiter {
         String kind = "cluster.casting-vote=" + name().toLowerCase(Locale.ROOT);
         return switch (this) {
             case GATEWAY, OPERATOR -> List.of(kind);
+            case GATEWAY_IPV4 -> List.of("cluster.gateway-tokens=10.77.0.241,10.77.0.242");
             case SHARE -> List.of(kind, "cluster.share=" + share(directory));
             case FENCE ->
                     List.of(

@@ -106,8 +106,18 @@ public final class Switch {
 
     /** Nothing goes between two ports. */
     void separate(String one, String other) {
-        filter("iifname \"" + one + "\" oifname \"" + other + "\" drop");
-        filter("iifname \"" + other + "\" oifname \"" + one + "\" drop");
+        block(one, other);
+        block(other, one);
+    }
+
+    /** Nothing goes from one port to the other. */
+    void block(String from, String to) {
+        filter("iifname \"" + from + "\" oifname \"" + to + "\" drop");
+    }
+
+    /** Puts a port into another network, without a loss of the link. */
+    void move(String port, String bridge) {
+        namespace.ip("link set " + port + " master " + bridge);
     }
 
     /** Only ARP goes between two ports. */

@@ -1,5 +1,6 @@
 package io.understudy.systemtests.lab;
 
+import io.understudy.systemtests.Await;
 import io.understudy.systemtests.Host;
 import io.understudy.systemtests.Layout;
 import java.io.IOException;
@@ -41,6 +42,8 @@ public final class Wires {
 
     /** The first three numbers of the nodes' addresses on their own network. */
     static final String DIRECT_NETWORK = "10.78.0";
+
+    private static final String TWIN = "twin";
 
     private static final List<String> HOSTS =
             List.of(Layout.ALPHA, Layout.BETA, Layout.WITNESS, CLIENT);
@@ -99,6 +102,27 @@ public final class Wires {
         network.plug(router, DEVICE, "net", port(GATEWAY));
         address(router, DEVICE, GATEWAY_ADDRESS + "/24", "fd00:77::254/64");
         Layout.NODES.forEach(node -> host(node).ip("route add default via " + GATEWAY_ADDRESS));
+    }
+
+    /**
+     * Splits the switch like a stack. The node's half has a router with the gateway's IP and MAC
+     * addresses, and an empty neighbour table. Returns what ends the split.
+     */
+    Runnable splitSwitch(String node) {
+        if (!hosts.containsKey(TWIN)) {
+            Namespace twin = Namespace.make(TWIN);
+            hosts.put(TWIN, twin);
+            network.bridge(TWIN + "-half");
+            network.plug(twin, DEVICE, TWIN + "-half", port(TWIN));
+            address(twin, DEVICE, GATEWAY_ADDRESS + "/24", "fd00:77::254/64");
+            Await.until(
+                    "the second router has its link-local address",
+                    Duration.ofSeconds(10),
+                    () -> twin.ip("address show tentative").isBlank());
+        }
+        hosts.get(TWIN).ip("neighbour flush all");
+        network.move(port(node), TWIN + "-half");
+        return () -> network.move(port(node), "net");
     }
 
     /** Returns a member's address after {@link #connectSites}. */
@@ -252,6 +276,11 @@ public final class Wires {
     /** Nothing passes between the two nodes by the network that the others are on. */
     void separateMain() {
         network.separate(port(Layout.ALPHA), port(Layout.BETA));
+    }
+
+    /** What a node sends to the other one on the main network is lost. */
+    void separateOneWay(String from) {
+        network.block(port(from), port(Layout.other(from)));
     }
 
     /** Nothing passes by the nodes' own network. */

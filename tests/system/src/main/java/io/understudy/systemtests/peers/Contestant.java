@@ -2,6 +2,7 @@ package io.understudy.systemtests.peers;
 
 import io.understudy.systemtests.NodeServer;
 import io.understudy.systemtests.lab.Lab;
+import io.understudy.systemtests.lab.LabArbiter;
 import io.understudy.systemtests.lab.LabTrial;
 import io.understudy.systemtests.lab.Wires;
 import java.io.IOException;
@@ -23,16 +24,18 @@ interface Contestant extends AutoCloseable {
     final class Ours implements Contestant {
 
         private final String timers;
+        private final Optional<LabArbiter> arbiter;
         private Optional<Lab> lab = Optional.empty();
 
-        Ours(boolean tuned) {
+        Ours(boolean tuned, boolean pair) {
+            arbiter = pair ? Optional.of(LabArbiter.GATEWAY) : Optional.empty();
             timers = tuned ? "rapid" : "fast";
         }
 
         @Override
         public PeerTrial strike(PeerFault fault, boolean inFull) throws IOException {
             if (lab.isEmpty()) {
-                lab = Optional.of(Lab.started(NodeServer.PAYARA, Optional.empty(), timers));
+                lab = Optional.of(Lab.started(NodeServer.PAYARA, arbiter, timers));
             }
             return PeerTrial.of(fault, LabTrial.of(fault.ours(), lab.get(), inFull));
         }

@@ -29,6 +29,7 @@ public final class PeerBenchmark {
     private static final int USUAL_RUNS = 3;
     private static final String TUNED = "-tuned";
     private static final String OURS = "understudy";
+    private static final String PAIR = OURS + "-pair";
 
     private final PrintStream out;
     private final int runs;
@@ -86,7 +87,7 @@ public final class PeerBenchmark {
     }
 
     private static List<String> contestants() {
-        List<String> all = new ArrayList<>(List.of(OURS, OURS + TUNED));
+        List<String> all = new ArrayList<>(List.of(OURS, OURS + TUNED, PAIR, PAIR + TUNED));
         for (PeerKind kind : PeerKind.values()) {
             all.add(kind.name().toLowerCase(Locale.ROOT));
             all.add(kind.name().toLowerCase(Locale.ROOT) + TUNED);
@@ -107,7 +108,7 @@ public final class PeerBenchmark {
         Contestant contestant;
         String version = "";
         if (name.startsWith(OURS)) {
-            contestant = new Contestant.Ours(tuned);
+            contestant = new Contestant.Ours(tuned, name.startsWith(PAIR));
         } else {
             PeerKind kind = PeerKind.valueOf(name.replace(TUNED, "").toUpperCase(Locale.ROOT));
             if (!kind.obstacle().isEmpty()) {

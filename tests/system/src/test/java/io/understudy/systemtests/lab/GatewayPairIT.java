@@ -26,8 +26,8 @@ class GatewayPairIT {
 
     @Test
     @Order(1)
-    void aFirewallBetweenTheNodesMakesNoSplit() throws IOException {
-        PAIR.run(LabArbiter.GATEWAY, "firewall", PairFault.CUT_BETWEEN::run);
+    void isolatedSwitchPortsMakeNoSplit() throws IOException {
+        PAIR.run(LabArbiter.GATEWAY, "isolation", PairFault.CUT_BETWEEN::run);
     }
 
     @Test
@@ -38,7 +38,7 @@ class GatewayPairIT {
 
     @Test
     @Order(3)
-    void aSplitIsSettledAndEveryRowOfTheLoserIsExported() throws IOException {
+    void aWrongOrderIsSettledAndEveryRowOfTheLoserIsExported() throws IOException {
         PAIR.run(LabArbiter.GATEWAY, "split", SplitTrial::run);
     }
 

@@ -84,7 +84,12 @@ record LabPair(Lab lab, LabArbiter arbiter) {
     }
 
     Duration lease() {
-        return Duration.ofSeconds(arbiter == LabArbiter.FENCE ? 30 : 3);
+        return Duration.ofSeconds(
+                switch (arbiter) {
+                    case GATEWAY, GATEWAY_IPV4 -> 1;
+                    case SHARE, OPERATOR -> 3;
+                    case FENCE -> 30;
+                });
     }
 
     void await(String what, BooleanSupplier condition) {
@@ -151,13 +156,26 @@ record LabPair(Lab lab, LabArbiter arbiter) {
 
     /** Runs the command against a node and returns its output; it must succeed. */
     String command(String node, String... words) throws IOException {
+        Command result = run(node, words);
+        assertEquals(0, result.status(), () -> result.output() + cluster().describe());
+        return result.output();
+    }
+
+    /** Returns what {@code understudy status} prints, whatever its exit code. */
+    String statusText(String node) {
+        try {
+            return run(node, "status").output();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Command run(String node, String... words) throws IOException {
         Layout layout = cluster().layout();
         List<String> arguments = new ArrayList<>(List.of(words));
         arguments.addAll(
                 List.of("--url", layout.url(node), "--token-file", layout.token(node).toString()));
-        Command result = Command.run(cluster().distribution(), LIMIT, arguments);
-        assertEquals(0, result.status(), () -> result.output() + cluster().describe());
-        return result.output();
+        return Command.run(cluster().distribution(), LIMIT, arguments);
     }
 
     /** Unplugs the gateway, or leaves an empty mount point in place of the share. */

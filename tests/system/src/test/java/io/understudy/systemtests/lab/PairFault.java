@@ -40,7 +40,7 @@ enum PairFault {
 
     boolean appliesTo(LabArbiter arbiter) {
         return switch (arbiter) {
-            case GATEWAY -> true;
+            case GATEWAY, GATEWAY_IPV4 -> true;
             case SHARE -> this != SURVIVOR_PAUSES;
             case OPERATOR ->
                     this != ARBITER_LOST
@@ -54,13 +54,8 @@ enum PairFault {
         PairTrial.run(pair, name(), steps);
     }
 
-    /** With a gateway, a cut that also stops ARP is a split: see {@link SplitTrial}. */
     private static void cutBetween(PairTrial trial) {
-        if (trial.uses(LabArbiter.GATEWAY)) {
-            trial.lab().firewall();
-        } else {
-            trial.lab().separateMain();
-        }
+        trial.lab().separateMain();
         trial.assertWaits(trial.standby());
         trial.recordOutage(trial.active(), PAUSE);
         trial.lab().pass();
@@ -100,7 +95,7 @@ enum PairFault {
         LabPair pair = trial.pair();
         pair.loseArbiter();
         trial.lab().unplug(trial.standby());
-        Await.pass(pair.lease());
+        Await.pass(pair.lease().plusSeconds(1));
         trial.assertWaits(trial.active());
         pair.restoreArbiter();
         if (trial.uses(LabArbiter.GATEWAY)) {
@@ -136,12 +131,12 @@ enum PairFault {
         pair.boot(trial.active());
     }
 
-    /** The pause begins after the standby has seen the silence, and before it would ask. */
+    /** The pause begins before the standby would ask. */
     private static void survivorPauses(PairTrial trial) {
-        trial.lab().cutPower(trial.active());
-        Await.pass(Duration.ofMillis(2_100));
+        trial.lab().unplug(trial.active());
         trial.lab().freeze(trial.standby());
-        Await.pass(trial.pair().lease());
+        trial.lab().killAll(trial.active());
+        Await.pass(Duration.ofSeconds(3));
         trial.lab().thaw(trial.standby());
         trial.awaitServedBy(trial.standby());
         trial.pair().boot(trial.active());

@@ -70,10 +70,10 @@ record PairTrial(LabPair pair, String name, String active, Load load, Prober cli
         Timing.record(what + ": no write", load.outageSince(began), aim);
     }
 
-    /** Watches a node for two leases, which is longer than any takeover waits. */
+    /** Watches a node for longer than any takeover waits. */
     void assertWaits(String node) {
         long from = System.nanoTime();
-        Await.pass(pair.lease().multipliedBy(2));
+        Await.pass(pair.lease().multipliedBy(2).plusSeconds(1));
         assertEquals(List.of(), load.watch().servingSince(node, from), node + " must not serve");
         assertFalse(
                 pair.reports(node, CastingView::alone), node + " must not take the casting vote");

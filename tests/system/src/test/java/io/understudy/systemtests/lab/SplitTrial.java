@@ -27,7 +27,7 @@ record SplitTrial(LabPair pair, String loser, String winner) {
     private static final int WRITES = 100;
     private static final Pattern LOST_ROW = Pattern.compile("only-loser,\"(\\d+)\"");
 
-    /** A cut is enough with a gateway; other arbiters need a wrong {@code --peer-is-off}. */
+    /** Only a wrong {@code --peer-is-off} causes one. */
     static void run(LabPair pair) throws IOException, SQLException {
         String keeper = pair.awaitReady();
         new SplitTrial(pair, keeper, Layout.other(keeper)).check();
@@ -42,9 +42,9 @@ record SplitTrial(LabPair pair, String loser, String winner) {
             pair.await("writes before the split", () -> !losing.acknowledged().isEmpty());
             pair.lab().separateMain();
             pair.await(loser + " is alone", () -> pair.reports(loser, CastingView::alone));
-            if (pair.arbiter() != LabArbiter.GATEWAY) {
-                pair.declarePeerOff(winner);
-            }
+            // The order is refused for half a second after the last contact.
+            Await.pass(Duration.ofSeconds(1));
+            pair.declarePeerOff(winner);
             cluster.awaitServing(winner, LabPair.LIMIT);
             long parted = System.nanoTime();
             pair.await(
