@@ -93,7 +93,7 @@ class PeerProtocolTest {
         released().forEach(message -> newer.remove(message.get("endpoint").asText()));
 
         assertEquals(
-                Set.of("call /guard/supersede"),
+                Set.of("call /casting/arm", "call /guard/supersede"),
                 newer,
                 "Callers of a new endpoint must cope with a peer that does not know it; then list it here.");
     }
