@@ -69,7 +69,7 @@ class RollingUpgradeIT {
         assertBothRun(newBuild);
         site.pair().awaitOutput(ALPHA, "understudy status", "Failover is automatic");
         String groups = site.type(ALPHA, "understudy config show");
-        assertTrue(groups.contains("lease: 3s"), groups);
+        assertTrue(groups.contains("lease: \"3s\""), groups);
         site.assertNothingLost(logins, "an upgrade from " + ReleasedBuild.VERSION);
     }
 
@@ -78,7 +78,6 @@ class RollingUpgradeIT {
         site.hosts().lab().run(Wires.GATEWAY, "sysctl", "net.ipv6.icmp.echo_ignore_all=1");
         String refusal = site.type(ALPHA, "understudy cluster upgrade plan", 1);
         site.hosts().lab().run(Wires.GATEWAY, "sysctl", "net.ipv6.icmp.echo_ignore_all=0");
-        System.out.println(refusal);
         assertTrue(refusal.contains("does not answer pings from the token"), refusal);
         assertTrue(refusal.contains("cluster.casting-vote=operator"), refusal);
     }
