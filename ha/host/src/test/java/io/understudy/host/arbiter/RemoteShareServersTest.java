@@ -208,10 +208,12 @@ class RemoteShareServersTest {
                                         port,
                                         state,
                                         Files.createDirectory(directory.resolve("files"))));
-        Command.of("smbpasswd", "-c", settings.toString(), "-s", "-a", "root")
-                .input("the-password\nthe-password\n")
-                .output(LIMIT)
-                .orElseThrow();
+        assertTrue(
+                Command.of("smbpasswd", "-c", settings.toString(), "-s", "-a", "root")
+                        .input("the-password\nthe-password\n")
+                        .run(LIMIT)
+                        .succeeded(),
+                "smbpasswd");
         return new ProcessBuilder(
                         SAMBA.toString(), "-F", "--debug-stdout", "-s", settings.toString())
                 .redirectErrorStream(true)

@@ -3,8 +3,8 @@ package io.understudy.host.systemd;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.os.process.Command;
 import io.understudy.host.Wait;
+import io.understudy.os.process.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
