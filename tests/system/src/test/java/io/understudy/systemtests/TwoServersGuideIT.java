@@ -59,7 +59,8 @@ class TwoServersGuideIT {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         try (BareHosts made = BareHosts.makeTwoServers()) {
             hosts = made;
-            hosts.install();
+            String page = hosts.twoServersGuide();
+            BareHosts.follow(page.substring(0, page.indexOf("understudy setup ")), this::type);
             hosts.lab().run(Wires.GATEWAY, "sysctl", "net.ipv6.conf.all.disable_ipv6=1");
             String line = "understudy setup --name alpha --other beta@10.77.0.2 --yes";
             String refusal = hosts.at(Layout.ALPHA).type(line).output();
