@@ -447,6 +447,11 @@ final class CastingLoop implements GatewayListener {
                                         : OrderResult.FAILED);
     }
 
+    /** Waits until {@link CastingMember#mayFollowPeer}; false after the timeout. */
+    boolean mayFollowPeer(Duration timeout) {
+        return waitFor(any -> member.mayFollowPeer(), timeout);
+    }
+
     /** Waits until the own record meets a condition; false after the timeout or an interrupt. */
     synchronized boolean waitFor(Predicate<CastingRecord> condition, Duration timeout) {
         Moment deadline = now().plus(timeout);

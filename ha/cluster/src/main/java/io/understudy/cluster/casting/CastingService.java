@@ -4,10 +4,7 @@ import io.understudy.cluster.heartbeat.HeartbeatListener;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.PeerRefusal;
 import io.understudy.cluster.votes.LeaseVotes;
-import io.understudy.core.casting.CastingRecord;
-import io.understudy.core.casting.CastingRole;
 import io.understudy.core.casting.OrderResult;
-import io.understudy.core.casting.SplitResult;
 import io.understudy.core.casting.Transition;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
@@ -21,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** The casting vote of this node. Idle in a cluster with three voters. Thread-safe. */
 public final class CastingService implements AutoCloseable {
@@ -119,9 +115,7 @@ public final class CastingService implements AutoCloseable {
      * the writes of an unsettled split; this waits a few seconds for that to end.
      */
     public boolean mayFollowPeer() {
-        Predicate<CastingRecord> settled =
-                record -> record.role() != CastingRole.ALONE && record.split() != SplitResult.LOST;
-        return loop.map(running -> running.waitFor(settled, SETTLE_TIMEOUT)).orElse(true);
+        return loop.map(running -> running.mayFollowPeer(SETTLE_TIMEOUT)).orElse(true);
     }
 
     /** Adds a listener that is called after each transition. It must not block. */

@@ -59,6 +59,7 @@ public final class CastingMember {
     private Moment servedAt;
     private Moment reachableAt;
     private boolean needsNewTerm;
+    private boolean awaitsJoin;
     private boolean failedWithoutGateway;
     private boolean diskFailed;
     private boolean stopping;
@@ -200,6 +201,7 @@ public final class CastingMember {
     /** Takes the answer to a poll that was sent at {@code requested}. */
     public void received(CastingStatus status, Moment requested) {
         peer.received(status, record, requested, facts.now());
+        awaitsJoin &= status.record().joined() < record.joined();
         if (status.tokens() != null && status.record().equals(record)) {
             tokens.arm();
         }
@@ -334,6 +336,7 @@ public final class CastingMember {
         tokens.recordChanged(next, writing.orElseThrow().cause());
         // A new disk can join a running term, which the lost one may have won.
         needsNewTerm = record.term() == 0 && next.term() > 1;
+        awaitsJoin = next.role() == TOGETHER && next.keeper().equals(self);
         record = next;
         writing = Optional.empty();
         queued = Optional.empty();
@@ -494,6 +497,15 @@ public final class CastingMember {
                         .map(CastingStatus::record)
                         .filter(theirs -> theirs.role() == ALONE && theirs.term() >= record.term())
                         .isPresent();
+    }
+
+    /**
+     * Returns whether a database here may follow the other node's. It may not while it could hold
+     * the writes of an unsettled split. Until the other node has joined a term that this one began,
+     * an operator's order can still cause one.
+     */
+    public boolean mayFollowPeer() {
+        return record.role() != ALONE && record.split() != SplitResult.LOST && !awaitsJoin;
     }
 
     /** Notes that this node is shutting down: it gives the vote if the other node answers. */

@@ -234,7 +234,6 @@ final class PairCasting {
     }
 
     boolean mayFollowPeer() {
-        return member.record().role() != CastingRole.ALONE
-                && member.record().split() != SplitResult.LOST;
+        return member.mayFollowPeer();
     }
 }

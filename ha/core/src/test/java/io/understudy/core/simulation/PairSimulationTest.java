@@ -289,6 +289,13 @@ class PairSimulationTest {
         }
     }
 
+    /** The loser of a split is ordered to go on alone again, before it has joined the next term. */
+    @Test
+    void theWinnerOfASplitKeepsItsRowsThroughASecondWrongOrder() {
+        PairSimulation sim = new PairSimulation(8521, Scenario.SPLIT, CastingMutant.NONE, false);
+        assertEquals(Optional.empty(), violation(sim::run));
+    }
+
     @Test
     void aNodeWhoseVoterMissedTheKeepersLeasesDoesNotTakeThem() {
         assertOnlyTheMutantDoesHarm(
