@@ -99,7 +99,7 @@ public final class CastingService implements AutoCloseable {
         return loop.map(CastingLoop::state);
     }
 
-    /** Returns why clients cannot reach this node, if they can the other one. Does not block. */
+    /** Returns why clients reach only the other node, if that is so. Does not block. */
     public Optional<Phrase> whyUnreachable() {
         return loop.filter(CastingLoop::isUnreachable)
                 .map(running -> Phrase.of("heard.unreachable", peering.node().name()));

@@ -76,7 +76,7 @@ public final class TakeoverNotices {
                 || !underWay.add(attempt)) {
             return;
         }
-        client.callAnew(peer, guardPort, SUPERSEDE, notice, LIMIT)
+        client.callOnNewConnection(peer, guardPort, SUPERSEDE, notice, LIMIT)
                 .whenComplete(
                         (nothing, error) -> {
                             if (error == null || isUnknownThere(error)) {

@@ -189,7 +189,7 @@ public final class PeerClient implements AutoCloseable {
      * As {@link #callAt}, on a connection of its own. The shared one may be waiting for a host that
      * was silent a moment ago.
      */
-    public <Q, R> CompletionStage<R> callAnew(
+    public <Q, R> CompletionStage<R> callOnNewConnection(
             NodeName peer, int port, PeerEndpoint<Q, R> endpoint, Q body, Duration limit) {
         return send(peer, routes.main(peer), port, endpoint, body, limit, true)
                 .thenApply(PeerResponse::body);
@@ -202,7 +202,7 @@ public final class PeerClient implements AutoCloseable {
             PeerEndpoint<?, R> endpoint,
             Object body,
             Duration limit,
-            boolean anew) {
+            boolean newConnection) {
         String path = endpoint.path();
         byte[] bytes = PeerJson.write(body);
         if (bytes.length > PeerServer.MAXIMUM_BODY) {
@@ -223,7 +223,9 @@ public final class PeerClient implements AutoCloseable {
                 hosts,
                 result,
                 host ->
-                        (anew ? lines.once(peer, host, port, result) : lines.to(peer, host, port))
+                        (newConnection
+                                        ? lines.once(peer, host, port, result)
+                                        : lines.to(peer, host, port))
                                 .thenCompose(
                                         line ->
                                                 line.ask(path, bytes, began, result)

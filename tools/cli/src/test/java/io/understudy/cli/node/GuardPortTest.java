@@ -111,7 +111,8 @@ class GuardPortTest {
         TakeoverNotices.Notice notice =
                 TakeoverNotices.Notice.of(Map.of(instance, new Epoch(epoch)));
         client(from)
-                .callAnew(ALPHA, alpha.node().guardPort(), TakeoverNotices.SUPERSEDE, notice, LIMIT)
+                .callOnNewConnection(
+                        ALPHA, alpha.node().guardPort(), TakeoverNotices.SUPERSEDE, notice, LIMIT)
                 .toCompletableFuture()
                 .join();
     }
