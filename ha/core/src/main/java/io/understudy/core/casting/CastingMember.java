@@ -8,6 +8,7 @@ import io.understudy.core.casting.Transition.Cause;
 import io.understudy.core.lease.LeaseQuorum;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +105,7 @@ public final class CastingMember {
         this.reachableAt = facts.now();
         // The previous process may have won this term and ended before it could record that.
         this.needsNewTerm = true;
+        this.awaitsJoin = beganTerm();
     }
 
     /** Takes the present observations. All other methods act on the last ones. */
@@ -336,8 +338,8 @@ public final class CastingMember {
         tokens.recordChanged(next, writing.orElseThrow().cause());
         // A new disk can join a running term, which the lost one may have won.
         needsNewTerm = record.term() == 0 && next.term() > 1;
-        awaitsJoin = next.role() == TOGETHER && next.keeper().equals(self);
         record = next;
+        awaitsJoin = beganTerm();
         writing = Optional.empty();
         queued = Optional.empty();
 
@@ -502,10 +504,17 @@ public final class CastingMember {
     /**
      * Returns whether a database here may follow the other node's. It may not while it could hold
      * the writes of an unsettled split. Until the other node has joined a term that this one began,
-     * an operator's order can still cause one.
+     * an operator's order can still cause one. A node that has been off since this one started has
+     * nothing to follow, and must not keep the database from starting.
      */
     public boolean mayFollowPeer() {
-        return record.role() != ALONE && record.split() != SplitResult.LOST && !awaitsJoin;
+        return record.role() != ALONE
+                && record.split() != SplitResult.LOST
+                && !(awaitsJoin && peer.wasEverHeard());
+    }
+
+    private boolean beganTerm() {
+        return record.role() == TOGETHER && isKeeper();
     }
 
     /** Notes that this node is shutting down: it gives the vote if the other node answers. */
