@@ -9,6 +9,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.time.Moment;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class Reports implements AutoCloseable {
     private static final PeerEndpoint<Void, Published> REPORT =
             PeerEndpoint.memberCall("/report", Void.class, Published.class);
     private static final Duration LIMIT = Duration.ofSeconds(1);
+    private static final Duration OVERDUE = Duration.ofMillis(1_500);
     private static final long RETRY_MILLIS = 250;
 
     private final NodeName self;
@@ -49,7 +51,8 @@ public final class Reports implements AutoCloseable {
     private final AtomicLong kept = new AtomicLong();
     private volatile boolean closed;
 
-    private record Wanted(long boot, long version) {}
+    /** The newest version that a peer has announced, and since when its reports are missing. */
+    private record Wanted(long boot, long version, Moment since) {}
 
     /** On the wire. */
     record Published(long boot, long version, String json) {}
@@ -83,7 +86,7 @@ public final class Reports implements AutoCloseable {
                 new HeartbeatListener() {
                     @Override
                     public void reportChanged(NodeName peer, long boot, long version) {
-                        want(peer, new Wanted(boot, version));
+                        want(peer, boot, version);
                     }
 
                     @Override
@@ -138,9 +141,21 @@ public final class Reports implements AutoCloseable {
         listeners.add(listener);
     }
 
-    private void want(NodeName peer, Wanted version) {
-        if (version.version() > 0) {
-            wanted.put(peer, version);
+    /** Returns whether a peer has announced a newer report, and none has arrived in time. */
+    public boolean isOverdue(NodeName peer) {
+        if (!lacks(peer)) {
+            return false;
+        }
+        Moment asked = wanted.get(peer).since();
+        Moment since = of(peer).map(last -> Moment.later(last.received(), asked)).orElse(asked);
+        return now().isAfter(since.plus(OVERDUE));
+    }
+
+    private void want(NodeName peer, long boot, long version) {
+        if (version > 0) {
+            wanted.put(
+                    peer,
+                    new Wanted(boot, version, lacks(peer) ? wanted.get(peer).since() : now()));
             fetch(peer);
         }
     }

@@ -33,6 +33,7 @@ import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.report.NodeReport;
 import io.understudy.text.Phrase;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -131,6 +132,7 @@ public record ClusterViews(
                 n -> ofInstance(n, i),
                 this::isHeard,
                 recoveries::isReportStale,
+                peering.reports()::isOverdue,
                 maintenance.of(i.name()),
                 voters,
                 vote);

@@ -28,6 +28,7 @@ import io.understudy.node.history.Moves;
 import io.understudy.node.instance.Instances;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.report.NodeReport;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,6 +55,7 @@ final class Sighting {
     private final VoterState voters;
     private final CastingView casting;
     private final Predicate<NodeName> stale;
+    private final Predicate<NodeName> overdue;
     private final Known known;
     private final Optional<NodeName> holder;
     private final PairSituation pair;
@@ -64,6 +66,7 @@ final class Sighting {
      * @param told what a node said last of the instance
      * @param heard whether that still counts for how it is now
      * @param stale whether a node has stopped renewing its report
+     * @param overdue whether a node has a newer report that does not arrive
      * @param casting null with a witness
      */
     Sighting(
@@ -73,11 +76,13 @@ final class Sighting {
             Function<NodeName, Optional<NodeReport.OfInstance>> told,
             Predicate<NodeName> heard,
             Predicate<NodeName> stale,
+            Predicate<NodeName> overdue,
             Optional<Hold> hold,
             VoterState voters,
             CastingView casting) {
         this.casting = casting;
         this.stale = stale;
+        this.overdue = overdue;
         this.self = self;
         this.instance = instance;
         this.loop = loop;
@@ -166,6 +171,8 @@ final class Sighting {
         InstanceConfiguration i = instance;
         Optional<LedgerEntry> ledger = known.ledger();
         Optional<NodeName> active = nodes().filter(n -> serves(seen(n))).findFirst();
+        Optional<LedgerEntry> current =
+                ledger.filter(any -> active.filter(this::mayBeAlone).isEmpty());
         boolean homeAlone = backup.isEmpty() && home.isPresent();
         // Where nobody serves: of whom there is something to tell.
         NodeName standby = active.map(i::peerOf).orElse(homeAlone ? i.home() : i.backup());
@@ -190,9 +197,13 @@ final class Sighting {
                 ledger.map(LedgerEntry::reason).orElse(Reason.NORMAL).name(),
                 ledger.map(LedgerEntry::parked).orElse(false),
                 hold.map(h -> shown(h, now)).orElse(null),
-                Instances.protection(i, ledger),
-                ledger.map(e -> e.inSyncSorted().stream().map(NodeName::value).sorted().toList())
-                        .orElse(List.of()),
+                Instances.protection(i, current),
+                ledger.stream()
+                        .flatMap(e -> e.inSyncSorted().stream())
+                        .filter(n -> current.isPresent() || active.equals(Optional.of(n)))
+                        .map(NodeName::value)
+                        .sorted()
+                        .toList(),
                 i.alone() ? null : standby.value(),
                 !i.alone() && obstacles.isEmpty(),
                 Causes.first(obstacles),
@@ -238,9 +249,7 @@ final class Sighting {
                 && seen(standby).filter(NodeReport.OfInstance::cannotPublish).isPresent()) {
             found.add("CANNOT_PUBLISH");
         }
-        if (instance.hasReplicatedData()
-                && active.filter(node -> !node.equals(self) && stale.test(node)).isPresent()) {
-            // The active node may have continued alone since its last report.
+        if (instance.hasReplicatedData() && active.filter(this::mayBeAlone).isPresent()) {
             found.add("REPORT_STALE");
         }
         if (standby.equals(self) && loop.isPresent()) {
@@ -273,6 +282,11 @@ final class Sighting {
         }
         byLedger(standby).ifPresent(found::add);
         return found;
+    }
+
+    /** Returns whether the other node may have continued alone since its last report. */
+    private boolean mayBeAlone(NodeName active) {
+        return !active.equals(self) && (stale.test(active) || overdue.test(active));
     }
 
     private Optional<String> byLedger(NodeName standby) {

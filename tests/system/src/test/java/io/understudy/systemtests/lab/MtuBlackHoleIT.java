@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.core.view.AlarmView;
+import io.understudy.core.view.ClusterView;
 import io.understudy.systemtests.Command;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Load;
-import java.io.IOException;
-import java.util.List;
-import java.util.function.Predicate;
+
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** What the operator of two servers reads while large packets between them are dropped. */
 @Tag("system")
@@ -47,6 +50,12 @@ class MtuBlackHoleIT {
                         """
                                 .formatted(Wires.address(Layout.other(node))));
             }
+            String standby = Layout.other(active);
+            pair.await("the promise is withdrawn", () -> !instance(pair, standby).promotable());
+            assertFalse(
+                    has(pair, standby, alarm -> alarm.code().equals("report-stale")),
+                    "the standby promised a takeover until the last report had expired");
+            assertEquals(List.of(active), instance(pair, standby).inSync());
             for (String node : Layout.NODES) {
                 pair.await(
                         node + " misses the reports, and knows why",
@@ -63,7 +72,7 @@ class MtuBlackHoleIT {
                     assertTrue(status.contains(text), status);
                 }
                 assertFalse(status.contains("disks") || status.contains("power"), status);
-                assertTrue(status.contains(Layout.other(active) + " cannot take over"), status);
+                assertTrue(status.contains(standby + " cannot take over"), status);
             }
 
             Layout.NODES.forEach(node -> nft(pair, node, "delete table ip hole"));
@@ -76,6 +85,10 @@ class MtuBlackHoleIT {
             }
             load.finish().assertGood();
         }
+    }
+
+    private static ClusterView.Instance instance(LabPair pair, String node) {
+        return pair.cluster().instance(node).orElseThrow();
     }
 
     private static boolean explainsMissingReports(AlarmView alarm) {
