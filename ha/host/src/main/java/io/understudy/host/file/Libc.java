@@ -33,6 +33,16 @@ interface Libc extends Library {
     int getgrnam_r(
             byte[] name, Pointer entry, Pointer buffer, NativeLong size, PointerByReference found);
 
+    int fanotify_init(int flags, int descriptorFlags);
+
+    int fanotify_mark(int group, int flags, long mask, int directory, String path);
+
+    int poll(int[] descriptor, NativeLong count, int millis);
+
+    NativeLong read(int descriptor, byte[] buffer, NativeLong size);
+
+    int close(int descriptor);
+
     String strerror(int number);
 
     /** Converts a string with one character for each byte. */

@@ -2,6 +2,7 @@ package io.understudy.host.port;
 
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.host.address.Sockets;
+
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,7 @@ public final class HostPorts {
         try (PortKernel kernel = kernel(node)) {
             kernel.clear();
             ConnectionHold.clear(node);
+            UdpReplies.clear(node);
         } catch (IOException e) {
             // Who may not change rules has left none.
             LOG.log(System.Logger.Level.DEBUG, "clearing ports", e);

@@ -1,7 +1,9 @@
 package io.understudy.host.port;
 
 import com.sun.jna.LastErrorException;
+
 import io.understudy.host.address.Sockets;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -24,6 +26,7 @@ final class NftTable implements AutoCloseable {
     static final int PREROUTING = 0;
 
     static final int INPUT = 1;
+    static final int OUTPUT = 3;
     static final int POSTROUTING = 4;
     static final int ARP_OUTPUT = 1;
 
@@ -57,6 +60,11 @@ final class NftTable implements AutoCloseable {
     private static final int ERROR = 2;
     private static final int LIST_ELEMENT = 1;
     private static final int TIMEOUT_FLAG = 0x10;
+    private static final int DYNAMIC_FLAG = 0x20;
+
+    /** The first of the 32-bit registers, from which a key of several fields is read. */
+    static final int KEY_REGISTER = 8;
+
     private static final int CAPACITY = 1 << 18;
     private static final int PIECE = 500;
     private static final long ANSWER_LIMIT_MILLIS = 1_000;
@@ -149,6 +157,14 @@ final class NftTable implements AutoCloseable {
         batch.number(4, kind.type()).number(5, kind.bytes()).number(10, id);
     }
 
+    /** Makes a set that rules fill, unless it is there. Its elements end by themselves. */
+    void dynamicSet(NetlinkBatch batch, String set, Kind kind, int size, int id) {
+        batch.message(family, NEW_SET, CREATE).text(1, name).text(2, set);
+        batch.number(3, TIMEOUT_FLAG | DYNAMIC_FLAG);
+        batch.number(4, kind.type()).number(5, kind.bytes()).number(10, id);
+        batch.nest(9).number(1, size).end();
+    }
+
     /** Takes all elements out of a set. */
     void empty(NetlinkBatch batch, String set) {
         batch.message(family, DELETE_ELEMENT, 0).text(1, name).text(2, set);
@@ -231,13 +247,63 @@ final class NftTable implements AutoCloseable {
 
     /** Goes on if the bytes that were read have this value. */
     static void equalTo(NetlinkBatch batch, byte... value) {
-        expression(batch, "cmp").number(1, 1).number(2, 0).nest(3).raw(1, value).end().end().end();
+        compare(batch, true, value);
+    }
+
+    /** Goes on if the bytes that were read have this value, or another one. */
+    static void compare(NetlinkBatch batch, boolean equal, byte... value) {
+        expression(batch, "cmp")
+                .number(1, 1)
+                .number(2, equal ? 0 : 1)
+                .nest(3)
+                .raw(1, value)
+                .end()
+                .end()
+                .end();
     }
 
     /** Reads a part of the packet for {@link #lookup}. */
     static void read(NetlinkBatch batch, int header, int offset, int bytes) {
-        expression(batch, "payload").number(1, 1).number(2, header).number(3, offset);
+        read(batch, header, offset, bytes, 1);
+    }
+
+    /** Reads a part of the packet into a register. */
+    static void read(NetlinkBatch batch, int header, int offset, int bytes, int register) {
+        expression(batch, "payload").number(1, register).number(2, header).number(3, offset);
         batch.number(4, bytes).end().end();
+    }
+
+    /** Adds what was read to a dynamic set, or renews it there. */
+    static void remember(NetlinkBatch batch, String set, int id, long millis) {
+        expression(batch, "dynset").text(1, set).number(2, id).number(3, 1).number(4, 1);
+        batch.number64(6, millis).end().end();
+    }
+
+    /** Takes what was read out of a dynamic set. */
+    static void forget(NetlinkBatch batch, String set, int id) {
+        expression(batch, "dynset")
+                .text(1, set)
+                .number(2, id)
+                .number(3, 2)
+                .number(4, 1)
+                .end()
+                .end();
+    }
+
+    /** Overwrites an address in the network header, and corrects the checksums. */
+    static void writeAddress(NetlinkBatch batch, int offset, byte[] address) {
+        expression(batch, "immediate").number(1, 1).nest(2).raw(1, address).end().end().end();
+        expression(batch, "payload")
+                .number(5, 1)
+                .number(2, NETWORK_HEADER)
+                .number(3, offset)
+                .number(4, address.length);
+        boolean headerChecksum = address.length == Kind.IPV4.bytes();
+        batch.number(6, headerChecksum ? 1 : 0)
+                .number(7, headerChecksum ? 10 : 0)
+                .number(8, 1)
+                .end()
+                .end();
     }
 
     /** Goes on where a set of this transaction has what was read, or has it not. */

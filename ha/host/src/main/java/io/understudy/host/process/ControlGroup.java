@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.understudy.core.node.NodeName;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -178,6 +179,18 @@ public record ControlGroup(Path directory) implements Enclosure {
     @Override
     public boolean populated(MarkedProcesses now) {
         return events().contains("populated 1");
+    }
+
+    /** Returns the number after a prefix in one of its files; empty without that controller. */
+    public Optional<Long> number(String file, String prefix) {
+        try {
+            return Files.readAllLines(directory.resolve(file)).stream()
+                    .filter(line -> line.startsWith(prefix))
+                    .map(line -> Long.valueOf(line.substring(prefix.length())))
+                    .findFirst();
+        } catch (IOException absent) {
+            return Optional.empty();
+        }
     }
 
     private String events() {

@@ -1,7 +1,9 @@
 package io.understudy.host.systemd;
 
 import io.understudy.os.threads.Threads;
+
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -107,6 +109,11 @@ public final class ServiceManager implements AutoCloseable {
     /** Says that the member stops: systemd waits for its end from now on. */
     public void stopping() {
         say("STOPPING=1");
+    }
+
+    /** Has systemd wait for the stop at least so long from now. */
+    public void extendStop(Duration time) {
+        say("EXTEND_TIMEOUT_USEC=" + TimeUnit.MILLISECONDS.toMicros(time.toMillis()));
     }
 
     private synchronized boolean say(String assignments) {

@@ -1,0 +1,2 @@
+/** The host's package database. */
+package io.understudy.host.packages;
