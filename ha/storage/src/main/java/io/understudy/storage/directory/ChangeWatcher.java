@@ -1,6 +1,7 @@
 package io.understudy.storage.directory;
 
 import io.understudy.os.threads.Threads;
+
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -130,6 +131,11 @@ final class ChangeWatcher implements AutoCloseable {
         } else {
             incomplete = true;
         }
+    }
+
+    /** Returns whether all directories are watched, and nothing has changed in them. */
+    boolean isQuiet() {
+        return !incomplete && !hasChanges();
     }
 
     boolean hasChanges() {

@@ -1,6 +1,7 @@
 package io.understudy.storage.directory;
 
 import io.understudy.cluster.tls.NativeCrypto;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -21,7 +22,10 @@ final class ContentReader {
     public record Range(long end, String checksum) {}
 
     private final FileTree tree;
-    private final ByteBuffer buffer = ByteBuffer.allocate(CHUNK_BYTES);
+
+    /** Most rounds read nothing. */
+    private ByteBuffer buffer;
+
     private final MessageDigest digest = NativeCrypto.sha256();
 
     ContentReader(FileTree tree) {
@@ -56,6 +60,7 @@ final class ContentReader {
 
     /** Like {@link #read}, without a checksum; returns where it ended. */
     long scan(FileChannel file, long start, long limit, ChunkConsumer consumer) throws IOException {
+        buffer = buffer == null ? ByteBuffer.allocate(CHUNK_BYTES) : buffer;
         long end = start;
         boolean more = true;
         while (more && end < limit) {

@@ -4,6 +4,7 @@ import io.understudy.cluster.trouble.Trouble;
 import io.understudy.storage.directory.FileConnection.Round;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -21,6 +22,10 @@ final class FileSender implements Runnable {
 
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+
+    /** While nothing changes, and a change would be reported at once. */
+    private static final Duration QUIET_PAUSE = Duration.ofSeconds(4);
+
     private static final Duration FIRST_RETRY = Duration.ofMillis(100);
 
     /** A pause is so many times as long as a round, which bounds the cost of scanning. */
@@ -195,6 +200,7 @@ final class FileSender implements Runnable {
     private void sendRounds(FileConnection current) throws IOException, InterruptedException {
         long fullDue = context.nanos().getAsLong();
         boolean previousSkipped = false;
+        boolean mapped = false;
 
         Exclusions exclusions = Exclusions.NONE;
         Optional<String> lacking = Optional.empty();
@@ -233,7 +239,13 @@ final class FileSender implements Runnable {
             ended(round, began, result, previousSkipped);
             previousSkipped = result.skipped().isPresent();
             long due = ended + pauseAfter(Duration.ofNanos(ended - began)).toNanos();
+            mapped |= result.mapped();
             if (!previousSkipped && lacking.isEmpty()) {
+                if (!result.changed() && !mapped && !finishing) {
+                    pause(
+                            shorter(QUIET_PAUSE, directory.maxLag().dividedBy(8)),
+                            () -> isRoundWanted() || !watcher.isQuiet());
+                }
                 lacking = sendQuickRounds(current, exclusions, due);
             }
             pause(Duration.ofNanos(due - context.nanos().getAsLong()), this::isRoundWanted);

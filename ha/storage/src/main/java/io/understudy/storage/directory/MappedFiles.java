@@ -9,6 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -30,24 +31,41 @@ final class MappedFiles {
     private static final Path PROCESSES = Path.of("/proc");
     private static final int INODE_FIELD = 4;
 
+    /** A mapping that is newer than the list shows in its file's times. */
+    private static final Duration LIST_LASTS = Duration.ofSeconds(10);
+
+    /** The files that were mapped for writing at a time. */
+    private record Listing(Set<Long> inodes, long millis) {}
+
+    /** Of any directory, because a list costs more than an idle round. */
+    private static volatile Listing newest;
+
     private final FileTree tree;
     private final Clock wall;
     private final String fileSystem;
-    private Set<Long> inodes;
-    private long listedMillis;
+    private final boolean requested;
+    private Listing listing;
+    private boolean found;
 
-    MappedFiles(FileTree tree, Clock wall) throws IOException {
+    /**
+     * @param requested whether a switchover or an operator waits for this round
+     */
+    MappedFiles(FileTree tree, Clock wall, boolean requested) throws IOException {
+        this.requested = requested;
+        Listing shared = newest;
+        if (!requested
+                && shared != null
+                && shared.millis() <= wall.millis()
+                && wall.millis() - shared.millis() < LIST_LASTS.toMillis()) {
+            listing = shared;
+        }
         this.tree = tree;
         this.wall = wall;
         this.fileSystem = Files.getFileStore(tree.resolve("")).type();
     }
 
-    /**
-     * Returns whether a file must be read although its times are as in the index.
-     *
-     * @param requested whether a switchover or an operator waits for this round
-     */
-    boolean mayHaveChanged(FileEntry file, boolean requested) throws IOException {
+    /** Returns whether a file must be read although its times are as in the index. */
+    boolean mayHaveChanged(FileEntry file) throws IOException {
         return !TRACKING.contains(fileSystem)
                 && ((requested && IN_MEMORY.contains(fileSystem)) || isMapped(file));
     }
@@ -70,13 +88,20 @@ final class MappedFiles {
         long now = wall.millis();
         long changed = file.stamp().changedMillis();
         // The file's last write may have come through a mapping that is newer than the list.
-        if (inodes == null
-                || (changed > listedMillis - FileEntry.Stamp.RESOLUTION.toMillis()
+        if (listing == null
+                || (changed > listing.millis() - FileEntry.Stamp.RESOLUTION.toMillis()
                         && changed < now - FileEntry.Stamp.RESOLUTION.toMillis())) {
-            listedMillis = now;
-            inodes = listMappedInodes();
+            listing = new Listing(listMappedInodes(), now);
+            newest = listing;
         }
-        return inodes.contains(file.stamp().inode());
+        boolean mapped = listing.inodes().contains(file.stamp().inode());
+        found |= mapped;
+        return mapped;
+    }
+
+    /** Returns whether this round has met a mapped file. */
+    boolean wasFound() {
+        return found;
     }
 
     /** Ignores devices, which stat and the maps number differently on btrfs and overlayfs. */

@@ -5,6 +5,7 @@ import io.understudy.storage.directory.FileConnection.Message;
 import io.understudy.storage.directory.FileEntry.Stamp;
 import io.understudy.storage.directory.FileEntry.Type;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -35,8 +36,15 @@ final class SendRound {
      * @param entries how many files, links and directories the tree has
      * @param skipped why the round is incomplete; empty if it is complete
      * @param lacking the path of an entry whose attributes the standby could not store
+     * @param changed whether the round found a change
+     * @param mapped whether it met a file whose changes inotify does not report
      */
-    record Result(long entries, Optional<Phrase> skipped, Optional<String> lacking) {}
+    record Result(
+            long entries,
+            Optional<Phrase> skipped,
+            Optional<String> lacking,
+            boolean changed,
+            boolean mapped) {}
 
     private final DirectoryState state;
     private final FileConnection connection;
@@ -45,7 +53,6 @@ final class SendRound {
     private final FileTransfer transfer;
     private final Exclusions exclusions;
     private final MappedFiles mapped;
-    private final boolean requested;
     private final ChangeWatcher watcher;
     private Optional<Phrase> skipped = Optional.empty();
     private Optional<String> retry = Optional.empty();
@@ -71,8 +78,7 @@ final class SendRound {
         this.tree = new FileTree(state.root(), wall);
         this.transfer = new FileTransfer(tree, connection);
         this.exclusions = exclusions;
-        this.mapped = new MappedFiles(tree, wall);
-        this.requested = requested;
+        this.mapped = new MappedFiles(tree, wall, requested);
     }
 
     /**
@@ -111,7 +117,7 @@ final class SendRound {
                 next.replace(state.index());
                 Files.deleteIfExists(state.received());
             }
-            return new Result(entries, skipped, stillLacking);
+            return new Result(entries, skipped, stillLacking, indexChanged, mapped.wasFound());
         } finally {
             Files.deleteIfExists(state.nextIndex());
             Files.deleteIfExists(state.scratch());
@@ -240,7 +246,7 @@ final class SendRound {
         Optional<FileEntry> known = previous.filter(entry::isUnchangedSince);
         if (known.isPresent()
                 && remote.filter(known.get()::hasContentOf).isPresent()
-                && !mapped.mayHaveChanged(entry, requested)
+                && !mapped.mayHaveChanged(entry)
                 && !isRecheckDue(known.get())) {
             sendAttributes(entry, remote.get());
             return Optional.of(entry.withContentOf(known.get()).withReplicated(true));
