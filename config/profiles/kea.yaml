@@ -1,5 +1,6 @@
 # Debian's Kea DHCPv4 server. A lease database is found by its connections.
 packages: [kea-dhcp4-server]
+databases: []
 files:
   - path: /etc/kea
   - path: /var/lib/kea

@@ -136,7 +136,9 @@ function facts(view, group, instance) {
     fact("instance.epoch", number(instance.epoch), " ",
       instance.leaseLeftMillis != null && h("small", {}, t("instance.lease"), " ", duration(instance.leaseLeftMillis / 1000))),
     fact("instance.protection", instance.cold && instance.protection === "NONE" ? t("copies.protection")
-      : word("protection", instance.protection)),
+      : instance.protection === "SYNCHRONOUS" && (instance.files?.length > 0 || instance.takeover?.unreplicated?.length > 0)
+        ? t(instance.takeover?.unreplicated?.length > 0 ? "instance.protection-partial" : "instance.protection-files")
+        : word("protection", instance.protection)),
     instance.inSync?.length > 0 && fact("instance.in-sync", instance.inSync.join(", ")),
     instance.addressStates?.length > 0 && fact("instance.addresses", instance.addressStates.map(address)),
     instance.ports?.length > 0 && fact("instance.ports", instance.ports[0].ports.join(", "), instance.ports.map((it) =>

@@ -86,7 +86,7 @@ async function readProgress() {
   if (node) {
     const change = await ask(`applications/${encodeURIComponent(appliedName())}/protection?node=${encodeURIComponent(node)}`);
     model.starting = change.stage !== "PROTECTED";
-    if (change.stage === "FAILED") {
+    if (["FAILED", "INCOMPLETE"].includes(change.stage)) {
       history.replaceState(null, "", "?");
       Object.assign(model, { step: "application", errors: [{ field: "", problem: message(change) }] });
       return;

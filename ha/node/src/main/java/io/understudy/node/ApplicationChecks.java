@@ -5,6 +5,8 @@ import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.node.NodeName;
+import io.understudy.core.peer.Contact;
 import io.understudy.core.recovery.Settings;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.history.Happenings;
@@ -15,11 +17,13 @@ import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.service.UnitGate;
 import io.understudy.node.survey.SurveyMonitor;
 import io.understudy.os.files.DurableFile;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,23 +32,35 @@ import java.util.Optional;
 record ApplicationChecks(Instances instances, Recoveries recoveries, Happenings events) {
 
     private static final Duration GATE_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration PATHS_INTERVAL = Duration.ofSeconds(10);
+
+    /** A package update keeps a unit stopped for less than this. */
+    private static final Duration LONG_STOP = Duration.ofMinutes(1);
 
     void register(AlarmChecks checks) {
         checks.register("host-survey", SurveyMonitor.INTERVAL, this::survey);
+        checks.register(
+                "paths",
+                PATHS_INTERVAL,
+                () -> instances.surveys().paths().check(instances.node().name()));
         checks.register("gates", GATE_INTERVAL, this::gates);
     }
 
     private List<Fault> survey() throws IOException, InterruptedException {
-        List<Fault> faults = new ArrayList<>();
+        Map<InstanceConfiguration, NodeName> active = new HashMap<>();
         for (InstanceLoop loop : recoveries.loops().values()) {
             InstanceConfiguration instance = loop.parts().instance();
             boolean moved = loop.situation().lease().isHeldBy(instance.backup());
-            faults.addAll(
-                    instances
-                            .surveys()
-                            .check(instance, moved ? instance.backup() : instance.home()));
+            active.put(instance, moved ? instance.backup() : instance.home());
+            loop.parts().followPackages();
         }
-        return faults;
+        return instances
+                .surveys()
+                .check(
+                        active,
+                        peer ->
+                                instances.peering().heartbeat().facts(peer).contact()
+                                        == Contact.HEARD);
     }
 
     private List<Fault> gates() throws IOException, InterruptedException {
@@ -52,6 +68,13 @@ record ApplicationChecks(Instances instances, Recoveries recoveries, Happenings 
         List<Fault> faults = new ArrayList<>();
         for (InstanceLoop loop : recoveries.loops().values()) {
             String name = loop.settings().instance().value();
+            for (String service : loop.parts().runner().stoppedOutside(LONG_STOP)) {
+                faults.add(
+                        Fault.of("UNIT_STOPPED", Severity.WARNING, name, service, self)
+                                .inInstance(name)
+                                .onNode(self)
+                                .about(service));
+            }
             try {
                 try {
                     loop.parts().gate().update();
@@ -95,7 +118,11 @@ record ApplicationChecks(Instances instances, Recoveries recoveries, Happenings 
             for (Path file : DurableFile.list(directory)) {
                 String name = file.getFileName().toString();
                 if (InstanceName.isValid(name) && recoveries.isGone(InstanceName.of(name))) {
-                    new UnitGate(InstanceName.of(name), instances.children(), instances.data())
+                    new UnitGate(
+                                    InstanceName.of(name),
+                                    instances.node().name(),
+                                    instances.children(),
+                                    instances.data())
                             .release(PendingChange.keepsHere(instances.data(), name));
                 }
             }

@@ -10,11 +10,15 @@ import io.understudy.cluster.votes.LeaseVotes;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.node.configuration.Configurations;
+import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.os.io.ResourceStack;
+
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,7 +30,11 @@ record ClusterSubsystem(
         Peering peering,
         LeaseVotes leases,
         CastingService casting,
-        Configurations configurations) {
+        Configurations configurations,
+        HostCheckRunner hostChecks) {
+
+    /** A peer that fell silent less than this ago may only be stalled. */
+    private static final Duration STALL = Duration.ofSeconds(8);
 
     /** Creates the subsystem. It does not talk to other members until {@link #start}. */
     static ClusterSubsystem create(NodeContext context, Consumer<String> alarm) throws IOException {
@@ -50,7 +58,20 @@ record ClusterSubsystem(
                         () -> witnesses(peering.heartbeat()));
         LeaseVotes leases = resources.add(LeaseVotes.of(node, context.data(), secret, peering));
         CastingService casting = resources.add(new CastingService(context.data(), peering, leases));
-        return new ClusterSubsystem(secret, peering, leases, casting, configurations);
+        HostCheckRunner hostChecks =
+                resources.add(
+                        new HostCheckRunner(
+                                peering.server(),
+                                peering.client(),
+                                peer ->
+                                        wasJustHeard(
+                                                peering.heartbeat().facts(peer),
+                                                context.nanos().getAsLong())));
+        return new ClusterSubsystem(secret, peering, leases, casting, configurations, hostChecks);
+    }
+
+    private static boolean wasJustHeard(PeerFacts peer, long nanos) {
+        return peer.contact() == Contact.HEARD || nanos - peer.since().nanos() < STALL.toNanos();
     }
 
     /** Joins the cluster. The other subsystems must have registered their peer handlers. */

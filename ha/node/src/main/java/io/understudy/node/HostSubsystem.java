@@ -2,7 +2,6 @@ package io.understudy.node;
 
 import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.node.NodeConfiguration;
-import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
 import io.understudy.host.child.GuardLink;
 import io.understudy.host.load.HostLoad;
@@ -13,14 +12,15 @@ import io.understudy.node.access.ServedRecord;
 import io.understudy.node.address.AddressChecks;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.clients.ClientConnections;
-import io.understudy.node.configuration.FeatureChecks;
 import io.understudy.node.configuration.LinkNotices;
+import io.understudy.node.configuration.ProposalCheck;
 import io.understudy.node.container.ContainerAlarms;
 import io.understudy.node.container.ContainerImages;
 import io.understudy.node.container.ContainerMonitor;
 import io.understudy.node.history.Happenings;
 import io.understudy.node.instance.HostHealth;
 import io.understudy.node.instance.Instances;
+import io.understudy.node.paths.PathMonitor;
 import io.understudy.node.publish.PublishChecks;
 import io.understudy.node.publish.Publishers;
 import io.understudy.node.publish.RouteProbe;
@@ -40,6 +40,7 @@ import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.directory.FileReplication;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,6 @@ record HostSubsystem(
         // Learns whether this host has the nf_tables gate before any address is raised.
         guard.look();
         Children children = Children.of(node.name(), context.data(), spawner, guard);
-        registerChecks(context, cluster, children, guard);
         Volumes volumes =
                 new Volumes(
                         children,
@@ -107,6 +107,7 @@ record HostSubsystem(
                         node,
                         cluster.peering().heartbeat(),
                         cluster.client(),
+                        cluster.hostChecks(),
                         new RouteProbe(cluster.client(), publishThreads),
                         guard,
                         events,
@@ -161,21 +162,30 @@ record HostSubsystem(
                                 cluster.peering()::node,
                                 new HostChecks(children, context.data()),
                                 containers,
-                                cluster.server(),
-                                cluster.client(),
+                                resources.add(
+                                        new PathMonitor(
+                                                context.data(),
+                                                context.nanos(),
+                                                cluster.configurations()::groups)),
+                                cluster.hostChecks(),
                                 context.nanos()),
                         clients);
         PublishChecks publishing =
                 new PublishChecks(
                         new Publishers(node, instances.hooks(node.name()), publishThreads),
                         cluster.configurations()::groups,
-                        cluster.server(),
-                        cluster.client());
-        cluster.configurations()
-                .checkBy(
-                        new FeatureChecks(node.name(), cluster.server(), cluster.client()),
+                        cluster.hostChecks());
+        ProposalCheck proposals =
+                new ProposalCheck(
+                        node.name(),
+                        cluster.hostChecks(),
+                        new ServiceChecks(node.name(), new HostChecks(children, context.data())),
+                        new AddressChecks(guard::ungated),
+                        new AdoptionChecks(node.name(), children),
                         publishing,
-                        new LinkNotices(cluster.peering()));
+                        cluster.peering().heartbeat()::version);
+        proposals.register();
+        cluster.configurations().checkBy(proposals, new LinkNotices(cluster.peering()));
         return new HostSubsystem(guard, addresses, served, instances, publishing, images, events);
     }
 
@@ -246,18 +256,6 @@ record HostSubsystem(
                                                                 guard.heard())
                                                         .stream())
                                 .toList());
-    }
-
-    /** Has each new configuration checked against the hosts that will run it. */
-    private static void registerChecks(
-            NodeContext context, ClusterSubsystem cluster, Children children, GuardLink guard) {
-        NodeName name = context.node().name();
-        HostChecks host = new HostChecks(children, context.data());
-        cluster.configurations()
-                .checkBy(
-                        new ServiceChecks(name, host, cluster.server(), cluster.client()),
-                        new AddressChecks(name, cluster.server(), cluster.client(), guard::ungated),
-                        new AdoptionChecks(name, children, cluster.server(), cluster.client()));
     }
 
     private static GuardLink connectGuard(Path data, Runnable onLost) throws IOException {

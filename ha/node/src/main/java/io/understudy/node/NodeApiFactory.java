@@ -108,6 +108,8 @@ record NodeApiFactory(
                                 configurations,
                                 groups,
                                 pairing,
+                                cluster.hostChecks(),
+                                host.instances().surveys(),
                                 views,
                                 recovery.recoveries(),
                                 events,
@@ -131,6 +133,7 @@ record NodeApiFactory(
                 recovery.recoveries(),
                 status.views(),
                 context.checks(),
+                cluster.hostChecks(),
                 procedures.tasks(),
                 context.wall(),
                 context.nanos(),
@@ -161,7 +164,7 @@ record NodeApiFactory(
                 cluster.peering().ledger(),
                 status.views(),
                 history.events(),
-                cluster.server(),
+                cluster.hostChecks(),
                 cluster.client(),
                 context.wall());
     }

@@ -27,6 +27,7 @@ import io.understudy.node.availability.AvailabilityHistory;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.history.Happenings;
+import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.split.LoserData;
@@ -35,6 +36,7 @@ import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
+
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -60,6 +62,7 @@ record SharedNode(
         Recoveries recoveries,
         ClusterViews views,
         AlarmChecks checks,
+        HostCheckRunner hostChecks,
         TaskScheduler tasks,
         Clock wall,
         LongSupplier nanos,

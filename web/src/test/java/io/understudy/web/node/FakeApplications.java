@@ -10,6 +10,7 @@ import io.understudy.node.face.ProtectionPlan.PlanEntry;
 import io.understudy.node.face.ProtectionProgress;
 import io.understudy.node.face.ProtectionProgress.ProtectionStage;
 import io.understudy.text.Phrase;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,6 +45,7 @@ public final class FakeApplications implements Applications {
                 obstacles,
                 List.of(),
                 "group: campus",
+                "services: []",
                 "seen");
     }
 

@@ -10,6 +10,7 @@ import io.understudy.core.copy.LinkFacts.Port;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,7 +35,7 @@ final class PeerProbe {
 
     /** Where members answer questions. */
     static final PeerEndpoint<Question, Reply> QUESTIONS =
-            PeerEndpoint.call("/copies/preflight", Question.class, Reply.class);
+            PeerEndpoint.call("/copies/link", Question.class, Reply.class);
 
     /** More than this is never sent for one round. */
     static final int MOST_BYTES = 16 * 1024 * 1024;
@@ -78,7 +79,7 @@ final class PeerProbe {
 
     private boolean lacksHandler(NodeName peer) throws InterruptedException {
         try {
-            begin(peer, new Question(What.TIME, null, 0), STEP).toCompletableFuture().get();
+            begin(peer, new Question(What.TIME, 0), STEP).toCompletableFuture().get();
             return false;
         } catch (ExecutionException e) {
             return PeerException.isUnknown(e.getCause(), QUESTIONS);
@@ -95,7 +96,7 @@ final class PeerProbe {
         for (int i = 0; i <= ROUNDS && access.nanos().getAsLong() - end < 0; i++) {
             long wall = access.wall().millis();
             long begun = access.nanos().getAsLong();
-            Finding<Reply> reply = ask(peer, new Question(What.TIME, null, 0), STEP);
+            Finding<Reply> reply = ask(peer, new Question(What.TIME, 0), STEP);
             long took = access.nanos().getAsLong() - begun;
             if (reply.value().isEmpty()) {
                 return Finding.none(reply.problem());

@@ -20,7 +20,12 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.view.PreflightView;
 import io.understudy.core.view.PreflightView.Check;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.hostcheck.HostAnswers;
+import io.understudy.node.hostcheck.HostCheck;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
+
+import java.io.IOException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
@@ -35,7 +40,8 @@ import java.util.concurrent.Semaphore;
  */
 public final class Preflight implements AutoCloseable {
 
-    private static final Duration FACTS_LIMIT = HostLook.LIMIT.plusSeconds(3);
+    private static final HostCheck<InstanceName, HostFacts> FACTS =
+            new HostCheck<>("cold-standby", InstanceName.class, HostFacts.class);
     private static final Duration MEASURE_LIMIT = Duration.ofSeconds(8);
     private static final Duration HANDLER_LIMIT = Duration.ofSeconds(10);
 
@@ -63,6 +69,7 @@ public final class Preflight implements AutoCloseable {
         this.host = new HostLook(access, engines, transferPort, HostLook.LIMIT);
         this.probe = new PeerProbe(access);
         this.trial = new SchemaTrial(access, engines);
+        access.hostChecks().register(FACTS, instance -> host.facts(plan(instance)));
         access.server().handle(PeerProbe.QUESTIONS, this::answer);
         access.server()
                 .handleStream(
@@ -117,23 +124,23 @@ public final class Preflight implements AutoCloseable {
         NodeName peer = instance.peerOf(self);
         probe.awaitHandler(peer, HANDLER_LIMIT);
         Finding<Rounds> rounds = probe.rounds(peer);
-        Side own;
+        Side own = own(plan);
         Side other;
         LinkFacts link;
         if (rounds.value().isEmpty()) {
-            own = own(plan);
             other = new Side(peer.value(), Finding.none(rounds.problem()));
             link = LinkFacts.silent(peer.value(), rounds.problem());
         } else {
-            Question question = new Question(What.FACTS, instance.name(), 0);
-            CompletionStage<Reply> asked = probe.begin(peer, question, FACTS_LIMIT);
-            own = own(plan);
-            other = new Side(peer.value(), PeerProbe.await(peer, asked).map(Reply::facts));
+            other = side(peer, access.hostChecks().ask(FACTS, List.of(peer), instance.name()));
             link = measure(peer, rounds.value().get(), other);
         }
         return servedThere
                 ? new Comparison(other, own, link.reversed())
                 : new Comparison(own, other, link);
+    }
+
+    private static Side side(NodeName node, HostAnswers<HostFacts> answers) {
+        return new Side(node.value(), new Finding<>(answers.of(node), answers.silent().get(node)));
     }
 
     private Side own(CopyPlan plan) {
@@ -147,14 +154,14 @@ public final class Preflight implements AutoCloseable {
 
     private LinkFacts measure(NodeName peer, Rounds rounds, Side other) {
         int theirs = other.facts().value().map(HostFacts::port).orElse(port);
-        Question connect = new Question(What.CONNECT, null, port);
+        Question connect = new Question(What.CONNECT, port);
         CompletionStage<Reply> asked = probe.begin(peer, connect, MEASURE_LIMIT);
         Port there = probe.connect(peer, theirs);
         Finding<Port> here = PeerProbe.await(peer, asked).map(r -> new Port(port, r.refusal()));
         // One after the other: together they would share the line.
         Finding<Long> received = probe.receive(peer);
         Finding<Long> sent =
-                probe.ask(peer, new Question(What.RECEIVE, null, 0), MEASURE_LIMIT)
+                probe.ask(peer, new Question(What.RECEIVE, 0), MEASURE_LIMIT)
                         .map(Reply::bitsPerSecond);
         return new LinkFacts(
                 peer.value(),
@@ -166,7 +173,7 @@ public final class Preflight implements AutoCloseable {
                 here);
     }
 
-    private Reply answer(PeerRequest<Question> request) throws PeerRefusal, InterruptedException {
+    private Reply answer(PeerRequest<Question> request) throws PeerRefusal {
         Question question = request.body();
         if (question.what() == What.TIME) {
             return answer(request.from(), question);
@@ -182,35 +189,27 @@ public final class Preflight implements AutoCloseable {
         }
     }
 
-    private Reply answer(NodeName from, Question question)
-            throws PeerRefusal, InterruptedException {
+    private Reply answer(NodeName from, Question question) throws PeerRefusal {
         long now = access.wall().millis();
         return switch (question.what()) {
-            case TIME -> new Reply(now, null, null, null);
-            case FACTS -> new Reply(now, host.facts(plan(question.instance())), null, null);
-            case CONNECT ->
-                    new Reply(now, null, probe.connect(from, question.port()).refusal(), null);
+            case TIME -> new Reply(now, null, null);
+            case CONNECT -> new Reply(now, probe.connect(from, question.port()).refusal(), null);
             case RECEIVE -> {
                 Finding<Long> rate = probe.receive(from);
                 yield new Reply(
-                        now,
-                        null,
-                        null,
-                        rate.value().orElseThrow(() -> new PeerRefusal(rate.problem())));
+                        now, null, rate.value().orElseThrow(() -> new PeerRefusal(rate.problem())));
             }
         };
     }
 
-    private CopyPlan plan(InstanceName instance) throws PeerRefusal {
+    private CopyPlan plan(InstanceName instance) throws IOException {
         return access.groups().stream()
                 .flatMap(g -> g.instances().stream())
                 .filter(i -> i.name().equals(instance))
                 .findFirst()
                 .flatMap(InstanceConfiguration::copies)
                 .orElseThrow(
-                        () ->
-                                new PeerRefusal(
-                                        Phrase.of("backup.peer-lacks-instance", self, instance)));
+                        () -> new PhrasedIOException("backup.peer-lacks-instance", self, instance));
     }
 
     /** Ends the threads; whatever still looks is interrupted. */

@@ -24,10 +24,12 @@ import io.understudy.node.access.StandbyComparison;
 import io.understudy.node.access.StandbyContents;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -77,6 +79,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     private final Path data;
     private final PeerServer server;
     private final PeerClient client;
+    private final HostCheckRunner hostChecks;
     private final ReplicatedConfiguration backupState;
 
     /**
@@ -99,6 +102,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
                         data.toString());
         this.server = new PeerServer(node, SECRET, "");
         this.client = new PeerClient(node, SECRET, "");
+        this.hostChecks = new HostCheckRunner(server, client, peer -> false);
         this.backupState =
                 new ReplicatedConfiguration(
                         "backup-state",
@@ -305,6 +309,11 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     }
 
     @Override
+    public HostCheckRunner hostChecks() {
+        return hostChecks;
+    }
+
+    @Override
     public PeerServer server() {
         return server;
     }
@@ -351,6 +360,7 @@ public final class LoopbackNode implements NodeAccess, AutoCloseable {
     @Override
     public void close() {
         backupState.close();
+        hostChecks.close();
         client.close();
         server.close();
     }

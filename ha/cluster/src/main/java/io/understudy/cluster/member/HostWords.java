@@ -5,6 +5,7 @@ import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.pairing.HostTraits;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -18,7 +19,6 @@ public final class HostWords {
 
     private static final PeerEndpoint<Void, HostTraits> HOST =
             PeerEndpoint.memberCall("/member/host", Void.class, HostTraits.class);
-    private static final Duration LIMIT = Duration.ofSeconds(1);
 
     private HostWords() {}
 
@@ -35,10 +35,11 @@ public final class HostWords {
         server.handle(HOST, request -> own(data, clock));
     }
 
-    /** Asks a member; fails if it does not answer within a second. */
-    public static CompletionStage<Word> ask(PeerClient client, NodeName member, Clock clock) {
+    /** Asks a member; fails if it does not answer within the limit. */
+    public static CompletionStage<Word> ask(
+            PeerClient client, NodeName member, Clock clock, Duration limit) {
         long asked = clock.millis();
-        return client.call(member, HOST, null, LIMIT)
+        return client.call(member, HOST, null, limit)
                 .thenApply(
                         traits ->
                                 new Word(

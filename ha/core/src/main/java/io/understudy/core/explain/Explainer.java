@@ -10,6 +10,7 @@ import io.understudy.core.view.Headline;
 import io.understudy.core.view.PromotableView;
 import io.understudy.core.view.Redundancy;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -113,7 +114,9 @@ public final class Explainer {
                         estimate == null
                                 ? own.longestOutageMillis()
                                 : Long.valueOf(estimate.longestMillis()),
-                        own.lossless() && !behind,
+                        own.lossless()
+                                && !behind
+                                && (estimate == null || estimate.unreplicated().isEmpty()),
                         lacks ? Takeovers.lag(instance.active(), instance.databases()) : null,
                         lacks ? unprotected : null);
         return new NodePart(

@@ -5,6 +5,7 @@ import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.MoveView;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -24,18 +25,21 @@ public final class Takeovers {
      * @param active the name of the node that serves, null if none does
      * @param databases as observed on both nodes
      * @param moves newest first
+     * @param unreplicated the paths with data that only one node has
      */
     public static ClusterView.Takeover of(
             Timers timers,
             boolean lossless,
             String active,
             List<ClusterView.Database> databases,
-            List<MoveView> moves) {
+            List<MoveView> moves,
+            List<String> unreplicated) {
+        boolean whole = lossless && unreplicated.isEmpty();
         Long loss = lossless ? null : lag(active, databases);
         List<MoveView> latest = moves.stream().filter(MoveView::succeeded).limit(MOVES).toList();
         if (latest.isEmpty()) {
             return new ClusterView.Takeover(
-                    expectedMillis(timers), longestMillis(timers), lossless, loss, 0);
+                    expectedMillis(timers), longestMillis(timers), whole, loss, 0, unreplicated);
         }
         long[] downtimes = latest.stream().mapToLong(Takeovers::downtime).sorted().toArray();
         long start =
@@ -49,9 +53,10 @@ public final class Takeovers {
         return new ClusterView.Takeover(
                 downtimes[downtimes.length / 2],
                 Math.max(downtimes[downtimes.length - 1], longestMillis(timers) + start),
-                lossless,
+                whole,
                 loss,
-                latest.size());
+                latest.size(),
+                unreplicated);
     }
 
     /**

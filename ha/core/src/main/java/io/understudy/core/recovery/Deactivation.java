@@ -5,6 +5,7 @@ import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
+
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -170,6 +171,27 @@ final class Deactivation {
     }
 
     static void stepEnded(Turn t, Step step, StepOutcome outcome, Optional<Phrase> problem) {
+        if (step == Step.SERVICES_STOP) {
+            // A unit has its own time limit, which that of a request does not include.
+            t.s.request = t.s.request.map(request -> request.askedAt(t.now));
+        }
+        if (outcome == StepOutcome.SERVICE_KILLED) {
+            t.tell(
+                    EventCode.SERVICE_KILLED,
+                    Map.of(
+                            "node",
+                            t.self().value(),
+                            "why",
+                            Problems.of(t, step, outcome, problem)));
+            t.s.move.noteKilledService();
+            continueAfter(t, step, StepOutcome.DONE, Optional.empty());
+        } else {
+            continueAfter(t, step, outcome, problem);
+        }
+    }
+
+    private static void continueAfter(
+            Turn t, Step step, StepOutcome outcome, Optional<Phrase> problem) {
         if (PlannedMove.copying(t)) {
             PlannedMove.stepEnded(t, step, outcome, problem);
             return;
@@ -216,6 +238,8 @@ final class Deactivation {
                         || (outcome != StepOutcome.DONE && !t.settings.data().synchronous());
         if (!CatchUp.mayTurnBack(t)) {
             handOver(t, outcome);
+        } else if (t.s.move.serviceKilled()) {
+            t.s.move.turnBack();
         } else if (incomplete) {
             CatchUp.turnBack(t, Problems.of(t, Step.DATABASE_STOP, outcome, problem));
         } else {

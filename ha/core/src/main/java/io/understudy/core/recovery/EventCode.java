@@ -1,6 +1,7 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.ledger.Reason;
+
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -72,6 +73,8 @@ public enum EventCode {
     MOVE_WAITING(Severity.INFO),
     /** The standby cannot take over in time, so the instance does not move. */
     STANDBY_BEHIND(Severity.WARNING),
+    /** A working service did not stop in time, and may not have saved its data. */
+    SERVICE_KILLED(Severity.ALARM),
     /** The services run again after a move that turned back. */
     MOVE_CANCELLED(Severity.INFO);
 

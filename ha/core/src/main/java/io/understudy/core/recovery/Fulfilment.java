@@ -3,6 +3,7 @@ package io.understudy.core.recovery;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
+
 import java.time.Duration;
 import java.util.Optional;
 
@@ -29,7 +30,9 @@ final class Fulfilment {
         // A copy that is being made anew takes as long as its data.
         boolean copying =
                 (asked(t, OperatorAction.RESYNC) && !t.stepIdle()) || PlannedMove.copying(t);
-        if (!copying && t.reached(t.s.request.get().asked().plus(limit(t.timers())))) {
+        boolean stopping =
+                t.s.running.filter(running -> running.step() == Step.SERVICES_STOP).isPresent();
+        if (!copying && !stopping && t.reached(t.s.request.get().asked().plus(limit(t.timers())))) {
             t.conclude(Optional.of(Refusal.TIMED_OUT));
         }
     }

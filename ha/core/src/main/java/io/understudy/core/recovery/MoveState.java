@@ -3,6 +3,7 @@ package io.understudy.core.recovery;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
+
 import java.util.Optional;
 
 /** The progress of a start, a stop or a move of the instance, and the last move that failed. */
@@ -24,6 +25,7 @@ final class MoveState extends Situation.Part {
     private boolean resuming;
 
     private boolean standbyBehind;
+    private boolean serviceKilled;
     private PlannedMove.Retry copyRetry = PlannedMove.Retry.FREE;
     private Moment copyRetryDue;
 
@@ -38,6 +40,7 @@ final class MoveState extends Situation.Part {
 
     void begin(Move begun, Stage first) {
         move = Optional.of(begun);
+        serviceKilled = false;
         stage = first;
     }
 
@@ -78,6 +81,14 @@ final class MoveState extends Situation.Part {
         killedForCopy = killed;
     }
 
+    void noteKilledService() {
+        serviceKilled = true;
+    }
+
+    boolean serviceKilled() {
+        return serviceKilled;
+    }
+
     /** The move is recorded after the services have stopped, and not before. */
     void skipServiceStop() {
         quiesced = true;
@@ -106,7 +117,7 @@ final class MoveState extends Situation.Part {
         stage = Stage.RESUME;
     }
 
-    /** Everything has stopped for a standby that is behind: the move is withdrawn. */
+    /** Everything has stopped, and the move is withdrawn. */
     void turnBack() {
         standbyBehind = true;
         copyRetry = PlannedMove.Retry.NEVER;
@@ -138,6 +149,7 @@ final class MoveState extends Situation.Part {
         killedForCopy = false;
         resuming = false;
         standbyBehind = false;
+        serviceKilled = false;
         allowRetry();
     }
 

@@ -4,6 +4,7 @@ import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.text.Phrase;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -158,6 +159,9 @@ final class PlannedMove {
                     done ? Optional.empty() : Optional.of(Problems.of(t, step, outcome, problem)));
         } else if (done && t.s.move.stage() == Stage.RESUME) {
             t.s.move.servicesStopped(step == Step.KILL);
+        } else if (done && t.s.move.serviceKilled() && !t.s.move.stopping()) {
+            t.s.move.failed(true);
+            t.s.move.resumeAfterCopy();
         } else if (done) {
             t.s.move.servicesStopped(step == Step.KILL);
             t.s.move.advanceTo(Stage.COPY);
@@ -231,11 +235,14 @@ final class PlannedMove {
         t.s.move.endResuming();
         t.s.facts.servicesRestarted();
         t.tell(EventCode.MOVE_CANCELLED, Map.of("node", t.self().value()));
-        t.conclude(
-                Optional.of(
-                        t.s.move.standbyBehind()
-                                ? Refusal.STANDBY_BEHIND
-                                : Refusal.LAST_COPY_FAILED));
+        t.conclude(Optional.of(whyResumed(t.s.move)));
+    }
+
+    private static Refusal whyResumed(MoveState move) {
+        if (move.serviceKilled()) {
+            return Refusal.SERVICE_KILLED;
+        }
+        return move.standbyBehind() ? Refusal.STANDBY_BEHIND : Refusal.LAST_COPY_FAILED;
     }
 
     /** This node must stop without a hand-over: it does not wait for the copy. */

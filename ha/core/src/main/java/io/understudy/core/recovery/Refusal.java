@@ -41,5 +41,7 @@ public enum Refusal {
     /** No node serves, so no last copy can be made; --accept-loss overrides. */
     NO_LAST_COPY,
     /** The standby could not take over in time; the instance has not moved. */
-    STANDBY_BEHIND
+    STANDBY_BEHIND,
+    /** A service had to be killed; the instance has not moved. */
+    SERVICE_KILLED
 }

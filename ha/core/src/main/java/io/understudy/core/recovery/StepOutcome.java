@@ -14,5 +14,7 @@ public enum StepOutcome {
     /** Timed out or broke off: neither done nor undone. */
     UNKNOWN,
     /** Everything has stopped, but the standby lacks the last changes of a replicated directory. */
-    FILES_NOT_COPIED
+    FILES_NOT_COPIED,
+    /** The services have stopped, but one that was working had to be killed. */
+    SERVICE_KILLED
 }

@@ -3,6 +3,7 @@ package io.understudy.core.view;
 import io.understudy.core.state.Gravity;
 import io.understudy.text.EnglishInJson;
 import io.understudy.text.Phrase;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -337,13 +338,21 @@ public record ClusterView(
      * @param lossBytes the log that would be lost, where that is known
      * @param measuredMoves how many moves the times are based on. With 0 they follow from the
      *     timers, and lack the start of the services.
+     * @param unreplicated the paths with data that only one node has
      */
     public record Takeover(
             long expectedMillis,
             long longestMillis,
             boolean lossless,
             Long lossBytes,
-            Integer measuredMoves) {}
+            Integer measuredMoves,
+            List<String> unreplicated) {
+
+        /** A node of 1.1 reports no paths. */
+        public Takeover {
+            unreplicated = unreplicated == null ? List.of() : unreplicated;
+        }
+    }
 
     /** A hold for maintenance: who, why, since and until when (ISO 8601), and what is left. */
     public record Hold(String by, String reason, String since, String until, long leftMillis) {}

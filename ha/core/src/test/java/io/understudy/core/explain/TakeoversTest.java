@@ -11,9 +11,11 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.MoveView;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 
 /** The one estimate of a takeover. */
 class TakeoversTest {
@@ -41,7 +43,7 @@ class TakeoversTest {
     }
 
     private static ClusterView.Takeover after(MoveView... moves) {
-        return Takeovers.of(Timers.FAST, true, "alpha", List.of(), List.of(moves));
+        return Takeovers.of(Timers.FAST, true, "alpha", List.of(), List.of(moves), List.of());
     }
 
     @Test

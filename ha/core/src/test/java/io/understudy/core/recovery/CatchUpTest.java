@@ -2,6 +2,7 @@ package io.understudy.core.recovery;
 
 import static io.understudy.core.recovery.Bench.ALPHA;
 import static io.understudy.core.recovery.Bench.BETA;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,14 +12,17 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.timing.Timers;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Planned moves while the standby has a backlog. */
 class CatchUpTest {
@@ -189,6 +193,53 @@ class CatchUpTest {
         b.advance(MOMENT);
         assertMoved(b);
         assertEquals(ServiceCondition.STOPPED, b.service);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMoveThatHadToKillAServiceTurnsBackAndALaterMoveIsComplete(boolean cold) {
+        Bench b = serving(ALPHA, Settings.Data.CONTINUE, false, cold);
+        b.failing.add(Step.SERVICES_STOP);
+        b.failure = StepOutcome.SERVICE_KILLED;
+
+        b.ask(OperatorAction.SWITCHOVER);
+        b.advance(MOMENT);
+
+        assertEquals(List.of("SERVICE_KILLED"), answers(b));
+        assertEquals(1, b.told(EventCode.SERVICE_KILLED));
+        assertServesOn(b);
+
+        b.failing.clear();
+        b.ask(OperatorAction.SWITCHOVER);
+        b.advance(MOMENT);
+        assertMoved(b);
+    }
+
+    @Test
+    void aNodeThatMustStopHandsOverAfterAKillAndSaysSo() {
+        Bench b = serving(ALPHA, false);
+        b.failing.add(Step.SERVICES_STOP);
+        b.failure = StepOutcome.SERVICE_KILLED;
+
+        b.post(new Event.Stop(true));
+        b.advance(MOMENT);
+
+        assertEquals(BETA, b.turn().assigned());
+        assertEquals(1, b.told(EventCode.SERVICE_KILLED));
+    }
+
+    @Test
+    void aSwitchoverOutlastsAUnitThatTakesMinutesToStop() {
+        Bench b = serving(ALPHA, false);
+        b.slow = Optional.of(Step.SERVICES_STOP);
+
+        b.ask(OperatorAction.SWITCHOVER);
+        b.advance(Duration.ofMinutes(5));
+        b.endSlowStep();
+        b.advance(MOMENT);
+
+        assertFalse(answers(b).contains("TIMED_OUT"));
+        assertMoved(b);
     }
 
     @Test

@@ -13,9 +13,11 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.EventView;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
+import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.text.Phrase;
+
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -84,6 +86,9 @@ public interface NodeAccess {
 
     /** Returns where health checks are registered. */
     AlarmChecks checks();
+
+    /** Returns what asks the nodes about their hosts. */
+    HostCheckRunner hostChecks();
 
     /** Returns where scheduled tasks are registered. */
     TaskScheduler tasks();

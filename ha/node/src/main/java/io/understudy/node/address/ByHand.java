@@ -1,12 +1,13 @@
 package io.understudy.node.address;
 
 import io.understudy.cluster.neighbour.MemberLinks;
-import io.understudy.cluster.peer.PeerClient;
+import io.understudy.core.address.HostInterface;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.node.NodeName;
+import io.understudy.node.hostcheck.HostCheckRunner;
+
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * A virtual address that a person has configured on a member's host: Understudy's own is gone with
@@ -17,27 +18,21 @@ import java.util.concurrent.CompletionStage;
  */
 public record ByHand(NodeName member, IpAddress address, String place) {
 
-    private static final System.Logger LOG = System.getLogger(ByHand.class.getName());
-
     /**
-     * Finds out which member has an address. Blocks some hundred milliseconds, then asks that
-     * member; never fails.
+     * Finds out which member has an address. Blocks while it asks that member.
      *
      * @param mac where the address was found
      * @return empty: no member is there, or it does not have the address or does not say so
      */
-    public static CompletionStage<Optional<ByHand>> find(
-            MemberLinks members, PeerClient client, IpAddress address, String mac) {
-        Optional<NodeName> member = members.memberAt(mac);
-        if (member.isEmpty()) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-        return AddressChecks.place(client, member.get(), address)
-                .thenApply(place -> place.map(p -> new ByHand(member.get(), address, p)))
-                .exceptionally(
-                        e -> {
-                            LOG.log(System.Logger.Level.DEBUG, "asking " + member.get(), e);
-                            return Optional.empty();
-                        });
+    public static Optional<ByHand> find(
+            MemberLinks members, HostCheckRunner hosts, IpAddress address, String mac) {
+        return members.memberAt(mac).flatMap(member -> on(member, hosts, address));
+    }
+
+    static Optional<ByHand> on(NodeName member, HostCheckRunner hosts, IpAddress address) {
+        return hosts.ask(AddressChecks.INTERFACES, List.of(member), null)
+                .of(member)
+                .flatMap(facts -> HostInterface.place(address, facts.interfaces()))
+                .map(place -> new ByHand(member, address, place));
     }
 }

@@ -11,6 +11,7 @@ import io.understudy.core.view.ClearedAlarm;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
 import io.understudy.node.face.Alarms;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** This node's knowledge of all nodes' faults, and the alarms' history. Never blocks. */
 public final class AlarmRegistry implements Alarms {
@@ -62,6 +64,16 @@ public final class AlarmRegistry implements Alarms {
         ClusterView complete = list.view();
         noteCleared(complete);
         return complete;
+    }
+
+    /** Returns what the faults with a code are about, whether or not somebody has muted them. */
+    public synchronized Map<String, List<String>> objectsByInstance(String code) {
+        return faults().stream()
+                .filter(fault -> fault.code().equals(code))
+                .collect(
+                        Collectors.groupingBy(
+                                Fault::instance,
+                                Collectors.mapping(Fault::object, Collectors.toList())));
     }
 
     /** An alarm that recurs as the same incident is open again, and no longer listed as cleared. */

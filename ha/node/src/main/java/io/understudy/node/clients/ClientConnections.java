@@ -12,9 +12,12 @@ import io.understudy.host.connection.ConnectionTable;
 import io.understudy.host.connection.TcpConnection.Address;
 import io.understudy.host.connection.Tickler;
 import io.understudy.host.port.ConnectionHold;
+import io.understudy.host.port.UdpReplies;
 import io.understudy.host.thread.CommonBeat;
+import io.understudy.node.service.BuiltInServices;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -30,6 +33,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The kernel access and the threads that the {@link InstanceClients} of a node share. */
 public final class ClientConnections implements AutoCloseable {
@@ -43,6 +47,7 @@ public final class ClientConnections implements AutoCloseable {
     private final LongSupplier nanos;
     private final ConnectionTable table = new ConnectionTable();
     private final ConnectionHold hold;
+    private final UdpReplies udp;
     private final ConnectionReplicator replicator;
     private final Map<String, InstanceClients> instances = new ConcurrentHashMap<>();
 
@@ -60,6 +65,7 @@ public final class ClientConnections implements AutoCloseable {
         this.node = client.node().name().value();
         this.nanos = nanos;
         hold = new ConnectionHold(node);
+        udp = new UdpReplies(node);
         replicator = new ConnectionReplicator(table, client, nanos);
         server.handle(
                 ConnectionReplicator.UPDATE,
@@ -84,6 +90,7 @@ public final class ClientConnections implements AutoCloseable {
             Supplier<List<ServiceFacts>> services) {
         InstanceClients clients = new InstanceClients(this, instance, timers, services);
         instances.put(instance.get().name().value(), clients);
+        threads.execute(() -> correctUdpReplies(false));
         return clients;
     }
 
@@ -132,10 +139,33 @@ public final class ClientConnections implements AutoCloseable {
             hold(ConnectionHold.Scope.CLOSED_PORTS, List.of(), Duration.ofSeconds(1));
             holdProblem.ifPresent(why -> faults.add(fault("CONNECTIONS_NOT_HELD", why)));
         }
+        correctUdpReplies(true)
+                .ifPresent(why -> faults.add(fault("UDP_REPLIES_NOT_CORRECTED", why)));
         rawSocketProblem()
                 .or(replicator::problem)
                 .ifPresent(why -> faults.add(fault("CONNECTIONS_NOT_RESET", why)));
         return faults;
+    }
+
+    /**
+     * Corrects the UDP replies of the site's own services, and returns why that fails. The rules
+     * are on the standby too, so that a takeover need not wait for them.
+     */
+    Optional<Phrase> correctUdpReplies(boolean repair) {
+        try {
+            udp.set(
+                    instances.values().stream()
+                            .filter(
+                                    one ->
+                                            one.configuration().services().stream()
+                                                    .anyMatch(BuiltInServices::isSitesOwn))
+                            .flatMap(one -> one.addresses().stream())
+                            .collect(Collectors.toSet()),
+                    repair);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(Phrase.cause(e));
+        }
     }
 
     private Optional<Phrase> rawSocketProblem() {
@@ -175,6 +205,8 @@ public final class ClientConnections implements AutoCloseable {
         threads.shutdownNow();
         Threads.awaitTermination(threads, 1_000);
         hold.close();
+        instances.clear();
+        correctUdpReplies(false);
         table.close();
     }
 }

@@ -1,11 +1,12 @@
 package io.understudy.node.configuration;
 
+import static io.understudy.node.hostcheck.Findings.notice;
+
 import io.understudy.cluster.configuration.ConfigurationVersion;
 import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.configuration.Outcome;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.document.YamlDocument;
-import io.understudy.core.address.AddressReview;
 import io.understudy.core.config.change.ChangeEffect;
 import io.understudy.core.config.change.GroupDiff;
 import io.understudy.core.config.change.OrdinaryChange;
@@ -22,22 +23,18 @@ import io.understudy.core.config.parse.Problem;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.ledger.Ledger;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.time.DurationText;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.PairingView;
-import io.understudy.node.address.AddressChecks;
 import io.understudy.node.face.ApplyView;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.FormerConfiguration;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
-import io.understudy.node.publish.PublishChecks;
-import io.understudy.node.service.AdoptionChecks;
-import io.understudy.node.service.HostChecks;
-import io.understudy.node.service.ServiceChecks;
+import io.understudy.node.hostcheck.Findings;
 import io.understudy.text.Messages;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -63,11 +60,7 @@ public final class Configurations {
     private final Ledger ledger;
     private final Supplier<Set<NodeName>> witnesses;
     private final PastConfigurations past = new PastConfigurations(Configurations::groups);
-    private volatile ServiceChecks hosts;
-    private volatile AddressChecks addresses;
-    private volatile AdoptionChecks adoptions;
-    private volatile FeatureChecks features;
-    private volatile PublishChecks publishing;
+    private volatile ProposalCheck hosts;
     private volatile LinkNotices links;
     private volatile Read read = new Read(NONE, List.of());
 
@@ -75,6 +68,8 @@ public final class Configurations {
     public enum Origin {
         /** A user's file. Enabled services that it omits are kept. */
         FILE,
+        /** The protection of an application: as a file, but each of its nodes must be checked. */
+        PROTECTION,
         /** An earlier version: as a file, but a cold standby accepts it too. */
         ROLLBACK,
         /** Enabling or disabling a service, which is applied as it is. */
@@ -128,16 +123,8 @@ public final class Configurations {
     }
 
     /** Has every document checked against the hosts that are to serve; before the first apply. */
-    public void checkBy(ServiceChecks services, AddressChecks cards, AdoptionChecks servers) {
-        adoptions = servers;
-        hosts = services;
-        addresses = cards;
-    }
-
-    /** Has every document checked against the other nodes' releases and networks. */
-    public void checkBy(FeatureChecks releases, PublishChecks publishers, LinkNotices roundTrips) {
-        features = releases;
-        publishing = publishers;
+    public void checkBy(ProposalCheck proposals, LinkNotices roundTrips) {
+        hosts = proposals;
         links = roundTrips;
     }
 
@@ -219,7 +206,7 @@ public final class Configurations {
         if (!dryRun && origin != Origin.ROLLBACK) {
             consoles.requireChangeable(wanted);
         }
-        List<Sentence> found = checkOnNodes(wanted, before);
+        List<Sentence> found = checkOnNodes(wanted, before, origin == Origin.PROTECTION);
         List<GroupConfiguration> after = GroupFile.merge(before, wanted);
         List<String> differences = differences(before, after);
         boolean same = differences.isEmpty();
@@ -278,7 +265,7 @@ public final class Configurations {
         boolean more = wanted.nodes().size() > seen.nodes().size();
         List<Sentence> notices = new ArrayList<>();
         if (more) {
-            notices.addAll(checkOnNodes(read, before));
+            notices.addAll(checkOnNodes(read, before, false));
         }
         return put(current, after, differences, notices, by);
     }
@@ -299,7 +286,7 @@ public final class Configurations {
         }
         List<GroupConfiguration> before = groups();
         List<GroupConfiguration> wanted = good(GroupFile.read(tree, surroundings(before)));
-        List<Sentence> notices = checkOnNodes(wanted, before);
+        List<Sentence> notices = checkOnNodes(wanted, before, false);
         List<GroupConfiguration> after = GroupFile.merge(before, wanted);
         List<String> differences = differences(before, after);
         notices.addAll(voterNotices(after));
@@ -354,22 +341,14 @@ public final class Configurations {
      * @throws InvalidConfigurationException if a node cannot run them
      */
     private List<Sentence> checkOnNodes(
-            List<GroupConfiguration> wanted, List<GroupConfiguration> before)
+            List<GroupConfiguration> wanted, List<GroupConfiguration> before, boolean strict)
             throws InvalidConfigurationException {
-        List<Problem> unsupported =
-                features.check(GroupFile.merge(before, wanted), surroundings(before));
-        if (!unsupported.isEmpty()) {
-            throw new InvalidConfigurationException(unsupported);
+        Findings found = hosts.check(wanted, before, strict);
+        found.problems().addAll(tokensIn(wanted));
+        List<Sentence> notices = new ArrayList<>(found.notices());
+        if (!found.problems().isEmpty()) {
+            throw new InvalidConfigurationException(found.problems(), notices);
         }
-        List<Problem> problems = new ArrayList<>(tokensIn(wanted));
-        List<Sentence> notices = hostNotices(wanted, problems);
-        notices.addAll(addressNotices(wanted, before, problems));
-        if (!problems.isEmpty()) {
-            throw new InvalidConfigurationException(problems, notices);
-        }
-        publishing
-                .requireReady(wanted, before)
-                .forEach(silent -> notices.add(notice("PUBLISH_NOT_CHECKED", silent)));
         notices.addAll(links.of(wanted));
         return notices;
     }
@@ -392,44 +371,6 @@ public final class Configurations {
                 .toList();
     }
 
-    /**
-     * Has every node that is to serve look at its host.
-     *
-     * @param problems receives what one lacks
-     */
-    private List<Sentence> hostNotices(List<GroupConfiguration> groups, List<Problem> problems) {
-        ServiceChecks.Findings found = hosts.check(groups);
-        found.lacks()
-                .forEach(
-                        (on, lacks) -> {
-                            for (HostChecks.Lack lack : lacks) {
-                                problems.add(
-                                        new Problem(
-                                                lack.field(),
-                                                Phrase.of("on-node", on, lack.words()),
-                                                Phrase.of("mend-on", on)));
-                            }
-                        });
-        AdoptionChecks.Findings servers = adoptions.check(groups, groups());
-        problems.addAll(servers.problems());
-        List<Sentence> notices = new ArrayList<>(FreezeNotices.of(found));
-        found.containers().forEach(container -> notices.add(notice(container)));
-        notices.addAll(ContainerNotices.of(found));
-        servers.notices()
-                .forEach(
-                        n ->
-                                notices.add(
-                                        notice(
-                                                "ADOPTION",
-                                                Map.of(
-                                                        "node",
-                                                        n.node().value(),
-                                                        "problem",
-                                                        n.text()))));
-        found.notAsked().forEach(n -> notices.add(notice("HOST_NOT_CHECKED", n)));
-        return notices;
-    }
-
     private List<Sentence> voterNotices(List<GroupConfiguration> all) {
         List<Sentence> notices = new ArrayList<>();
         for (TwoToOne shape : TwoToOne.among(all)) {
@@ -444,73 +385,6 @@ public final class Configurations {
             }
         }
         return notices;
-    }
-
-    /**
-     * What the operator should know of the addresses though nothing is wrong.
-     *
-     * @param problems receives those that cannot come to a node that is to have them
-     */
-    private List<Sentence> addressNotices(
-            List<GroupConfiguration> groups,
-            List<GroupConfiguration> before,
-            List<Problem> problems) {
-        AddressChecks.Findings found = addresses.check(groups, surroundings(before));
-        found.lacks()
-                .forEach(
-                        lack ->
-                                problems.add(
-                                        new Problem(lack.field(), lack.sentence(), lack.mend())));
-        List<Sentence> notices = new ArrayList<>();
-        found.elsewhere().forEach(e -> notices.add(notice(e)));
-        found.notPermitted().forEach(n -> notices.add(notice("ADDRESSES_NOT_PERMITTED", n)));
-        found.notAsked().forEach(n -> notices.add(notice("ADDRESSES_NOT_CHECKED", n)));
-        found.wholeSeconds().stream()
-                .filter(w -> !found.notPermitted().contains(w.node()))
-                .forEach(w -> notices.add(notice(w)));
-        return notices;
-    }
-
-    private static Sentence notice(HostChecks.UnguardedContainer container) {
-        return notice(
-                "CONTAINER_UNGUARDED",
-                Map.of(
-                        "instance",
-                        container.instance(),
-                        "service",
-                        container.service(),
-                        "engine",
-                        container.engine()));
-    }
-
-    private static Sentence notice(AddressChecks.WholeSeconds host) {
-        return notice(
-                "ADDRESSES_WHOLE_SECONDS",
-                Map.of(
-                        "node", host.node().value(),
-                        "group", host.group().name(),
-                        "lease", DurationText.format(host.lease())));
-    }
-
-    private static Sentence notice(AddressReview.Elsewhere address) {
-        return notice(
-                "ADDRESS_ELSEWHERE",
-                Map.of(
-                        "node", address.node().value(),
-                        "named", address.named(),
-                        "address", address.address().address().toString(),
-                        "device", address.address().device(),
-                        "better", address.better()));
-    }
-
-    private static Sentence notice(String key, NodeName about) {
-        return notice(key, Map.of("node", about.value()));
-    }
-
-    /** Returns what the operator should know beside the differences. */
-    static Sentence notice(String key, Map<String, ?> values) {
-        String text = Messages.in(Locale.ENGLISH).text("notice." + key, values);
-        return new Sentence("notice." + key, values, text);
     }
 
     private Outcome propose(Optional<ConfigurationVersion> expected, String text, String by)

@@ -8,6 +8,8 @@ import io.understudy.core.config.database.DatabaseSettings;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.node.hostcheck.Findings;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +29,12 @@ final class DatabaseNotices {
                 applied.stream().flatMap(group -> group.instances().stream()).toList()) {
             for (DatabaseConfiguration database : instance.databases()) {
                 if (!instance.alone() && waits(database)) {
-                    notices.add(
-                            Configurations.notice("WAITS", Map.of("database", database.name())));
+                    notices.add(Findings.notice("WAITS", Map.of("database", database.name())));
                 }
                 String later = needStart(former(before, instance, database), database);
                 if (!later.isEmpty()) {
                     notices.add(
-                            Configurations.notice(
+                            Findings.notice(
                                     "SETTINGS_WAIT",
                                     Map.of("database", database.name(), "settings", later)));
                 }

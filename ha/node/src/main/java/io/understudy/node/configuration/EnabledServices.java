@@ -2,6 +2,7 @@ package io.understudy.node.configuration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
@@ -16,9 +17,11 @@ import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.json.Json;
 import io.understudy.node.face.InvalidConfigurationException;
+import io.understudy.node.hostcheck.Findings;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.BundledCommand;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -104,7 +107,7 @@ final class EnabledServices {
         return new Result(
                 merged.orThrow(),
                 kept.stream()
-                        .map(name -> Configurations.notice("SERVICE_KEPT", Map.of(NAME, name)))
+                        .map(name -> Findings.notice("SERVICE_KEPT", Map.of(NAME, name)))
                         .toList());
     }
 

@@ -9,6 +9,8 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.LinkClass;
 import io.understudy.core.view.ExplanationView.Sentence;
+import io.understudy.node.hostcheck.Findings;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,12 +58,12 @@ public record LinkNotices(Peering peering) {
                         "node", peer.name().value(),
                         "millis", Long.toString(roundTrip.toMillis()));
         if (!LinkClass.of(roundTrip).suits(group.timers())) {
-            notices.add(Configurations.notice("LINK_NEEDS_WAN_TIMERS", values));
+            notices.add(Findings.notice("LINK_NEEDS_WAN_TIMERS", values));
         }
         if (group.instances().stream()
                 .flatMap(instance -> instance.databases().stream())
                 .anyMatch(database -> database.protection() == Protection.SYNCHRONOUS)) {
-            notices.add(Configurations.notice("LINK_DELAYS_COMMITS", values));
+            notices.add(Findings.notice("LINK_DELAYS_COMMITS", values));
         }
     }
 }

@@ -13,6 +13,7 @@ import io.understudy.node.container.ContainerEngine.Image;
 import io.understudy.os.process.ProcessId;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,7 +186,9 @@ public final class ContainerInspector {
         List<Path> targets = container.volumes().stream().map(v -> Path.of(v.target())).toList();
         Stream<String> anonymous =
                 declared.stream().filter(path -> !targets.contains(Path.of(path))).sorted();
-        return Stream.concat(mounted, anonymous).toList();
+        return Stream.concat(mounted, anonymous)
+                .filter(path -> instance.local().stream().noneMatch(Path.of(path)::startsWith))
+                .toList();
     }
 
     private List<Container> containers(ContainerRuntime runtime)

@@ -1,5 +1,6 @@
 package io.understudy.node.container;
 
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.service.ContainerConfiguration;
@@ -8,7 +9,10 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.host.child.Children;
+import io.understudy.node.paths.PathMonitor;
+import io.understudy.node.paths.UsedPaths;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,6 +108,29 @@ public final class ContainerMonitor {
                 .filter(survey -> survey.problem() != null)
                 .limit(1)
                 .map(ContainerMonitor::failedCheck)
+                .toList();
+    }
+
+    /**
+     * Returns an alarm for each writable volume that a failover would leave behind. Never blocks.
+     */
+    public List<Fault> unreplicated(InstanceConfiguration instance) {
+        return instance.services().stream()
+                .flatMap(service -> survey(instance, service).stream())
+                .filter(survey -> !survey.runningId().isEmpty() && !instance.alone())
+                .flatMap(
+                        survey ->
+                                survey.unreplicated().stream()
+                                        .filter(path -> !UsedPaths.isAccountedFor(path, instance))
+                                        .map(
+                                                path ->
+                                                        PathMonitor.notReplicated(
+                                                                instance,
+                                                                node,
+                                                                path,
+                                                                Phrase.of(
+                                                                        "protect.by-volume",
+                                                                        survey.service()))))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.understudy.node.container;
 
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.Map;
  * @param runningId the image of the service's running container; empty if none runs
  * @param problem why the container could not start here; null if it could
  * @param duplicates other containers of this service that the engine restarts by itself
- * @param unreplicated the writable volumes that the instance does not replicate
+ * @param unreplicated the writable volumes that are neither replicated nor declared local
  */
 public record ContainerSurvey(
         String instance,
@@ -30,6 +31,9 @@ public record ContainerSurvey(
         List<Phrase> all = new ArrayList<>();
         if (problem != null) {
             all.add(problem);
+        }
+        if (!unreplicated.isEmpty()) {
+            all.add(Phrase.of("container.not-replicated", String.join(", ", unreplicated)));
         }
         duplicates.forEach(name -> all.add(Phrase.of("container.starts-at-boot", name)));
         others.forEach(

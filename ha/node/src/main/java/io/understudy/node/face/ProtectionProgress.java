@@ -14,10 +14,12 @@ public record ProtectionProgress(
 
     /**
      * PROTECTED means that the application runs as an instance; the standby may still be copying.
+     * INCOMPLETE means that it runs so too, but its start has used paths that the plan lacked.
      */
     public enum ProtectionStage {
         STARTING,
         PROTECTED,
+        INCOMPLETE,
         RELEASING,
         RELEASED,
         FAILED

@@ -22,6 +22,7 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
+import io.understudy.host.packages.Packages;
 import io.understudy.host.process.StopMode;
 import io.understudy.host.volume.VolumeState;
 import io.understudy.host.volume.VolumeWatch;
@@ -48,6 +49,7 @@ import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,6 +105,7 @@ public final class InstanceParts implements AutoCloseable {
     private final HookRunner hooks;
     private final InstancePublisher publisher;
     private volatile Optional<Epoch> coming = Optional.empty();
+    private volatile long packagesRevision;
 
     /** A frozen database would not answer, and count as failed. */
     private volatile boolean frozen;
@@ -256,6 +259,19 @@ public final class InstanceParts implements AutoCloseable {
         return bodies.gate();
     }
 
+    /** Repairs what a package update may have changed on this host. */
+    public void followPackages() throws IOException {
+        long revision = Packages.revision();
+        if (revision != packagesRevision) {
+            gate().dropPurgedJobs();
+            if (coming.isEmpty() && packagesRevision != 0 && !configured.units().isEmpty()) {
+                // A package's scripts edit its files on the standby too.
+                files.compareAgain();
+            }
+            packagesRevision = revision;
+        }
+    }
+
     /** Surveys a host now, and returns why it could not run the instance. */
     public Optional<Phrase> obstacleOn(NodeName node) {
         return made.surveys().obstacleOn(node, configured);
@@ -391,6 +407,9 @@ public final class InstanceParts implements AutoCloseable {
         if (outcome != StepOutcome.DONE && usersNotTaken(step)) {
             outcome = StepOutcome.USERS_NOT_TAKEN;
         }
+        if (outcome == StepOutcome.SERVICE_KILLED) {
+            return new Event.StepEnded(step.ticket(), outcome, services.killedAtStop());
+        }
         Optional<Phrase> why =
                 outcome == StepOutcome.DONE
                         ? Optional.empty()
@@ -469,6 +488,13 @@ public final class InstanceParts implements AutoCloseable {
         addresses.guardPorts(newer.ports());
         publisher.configure(newer);
         gate().configure(newer);
+        if (!newer.jobs().equals(before.jobs())) {
+            packagesRevision = 0;
+        }
+        if (coming.isPresent()
+                && !(newer.units().equals(before.units()) && newer.jobs().equals(before.jobs()))) {
+            made.surveys().paths().starting(this::instance, gate());
+        }
         newer.databases().forEach(d -> engines.get(d.name()).configure(d.settings()));
         services.configure(newer.running(RunsOn.ACTIVE), timers);
         onBoth.configure(newer.running(RunsOn.BOTH), timers);
@@ -554,13 +580,21 @@ public final class InstanceParts implements AutoCloseable {
         addresses.take();
         clients.arrived();
         publisher.started(epoch);
+        made.surveys().paths().starting(this::instance, gate());
         gate().open();
     }
 
     private StepOutcome startServices(Epoch epoch) throws InterruptedException, ExecutionException {
         Hook.Moment hook = resuming ? Hook.Moment.AFTER_RESUME : Hook.Moment.AFTER_START;
         resuming = false;
-        StepOutcome outcome = await(services.startAll(epoch), settings.timers().startLimit());
+        CompletionStage<Void> started = services.startAll(epoch);
+        StepOutcome outcome = await(started, settings.timers().startLimit());
+        // The time that systemd takes for a unit is under the unit's own limit.
+        Duration granted = Duration.ZERO;
+        while (outcome == StepOutcome.UNKNOWN && services.unitStartTime().compareTo(granted) > 0) {
+            granted = granted.plusSeconds(1);
+            outcome = await(started, Duration.ofSeconds(1));
+        }
         engines.values().forEach(Replica::settle);
         if (outcome == StepOutcome.DONE) {
             hooks.begin(instance(), hook, epoch);
@@ -608,11 +642,20 @@ public final class InstanceParts implements AutoCloseable {
                                                         && one.condition()
                                                                 == ServiceCondition.FAILED));
         gate().shut();
+        // A unit cannot save its data to a volume that has failed.
+        boolean volumesWork =
+                volumes.facts().stream()
+                        .noneMatch(one -> one.condition() == ServiceCondition.FAILED);
+        Duration limit =
+                settings.timers()
+                        .stopLimit()
+                        .plusSeconds(2)
+                        .plus(volumesWork ? services.ownStopLimits() : Duration.ZERO);
         CompletionStage<Void> stopped = services.stopAll(StopMode.ORDERLY);
         if (databaseLost && await(stopped, STOP_WITHOUT_DATABASE) != StepOutcome.DONE) {
             stopped = services.stopAll(StopMode.KILL);
         }
-        StepOutcome outcome = await(stopped, settings.timers().stopLimit().plusSeconds(2));
+        StepOutcome outcome = await(stopped, limit);
         closeGate(JOB_STOP_LIMIT);
         // Databases end their connections themselves, which only reaches clients from where they
         // are connected to. Without that they wait until they lose patience.
@@ -624,7 +667,9 @@ public final class InstanceParts implements AutoCloseable {
         if (!configured.hasReplicatedData()) {
             files.stop();
         }
-        return outcome;
+        return outcome == StepOutcome.DONE && services.killedAtStop().isPresent()
+                ? StepOutcome.SERVICE_KILLED
+                : outcome;
     }
 
     private StepOutcome primary(Effect.Execute step)
@@ -767,6 +812,7 @@ public final class InstanceParts implements AutoCloseable {
     /** A kill is also for what may not have come at all. */
     private void gone(Epoch epoch) {
         publisher.stopped();
+        made.surveys().paths().stopped(configured.name());
         if (coming.isPresent()) {
             coming = Optional.empty();
             hooks.begin(instance(), Hook.Moment.AFTER_STOP, epoch);
@@ -786,6 +832,7 @@ public final class InstanceParts implements AutoCloseable {
     @Override
     public void close() {
         clients.close();
+        made.surveys().paths().stopped(configured.name());
         addresses.guardPorts(List.of());
         services.close();
         onBoth.close();

@@ -30,6 +30,7 @@ import io.understudy.node.history.Happenings;
 import io.understudy.node.status.ClusterViews;
 import io.understudy.text.Messages;
 import io.understudy.text.Phrase;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -110,6 +111,13 @@ public record GroupChanges(
             String document, String by, boolean dryRun, Optional<String> expectedVersion)
             throws InvalidConfigurationException, RefusedException {
         return applyFrom(Origin.SERVICE_CHANGE, document, by, dryRun, expectedVersion);
+    }
+
+    /** As {@link #apply}, but a node of the groups that cannot be checked prevents the change. */
+    public ApplyView applyProtection(
+            String document, String by, boolean dryRun, String expectedVersion)
+            throws InvalidConfigurationException, RefusedException {
+        return applyFrom(Origin.PROTECTION, document, by, dryRun, Optional.of(expectedVersion));
     }
 
     @Override

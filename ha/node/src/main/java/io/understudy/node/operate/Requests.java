@@ -29,6 +29,7 @@ import io.understudy.node.recovery.OrderedFailover;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,7 +148,7 @@ public final class Requests implements Actions {
                 throw new RefusedException(
                         ErrorCode.PEER_NOT_READY,
                         obstacle.get(),
-                        Phrase.of("survey.not-ready.next", target.get()));
+                        Phrase.of("survey.not-ready.next"));
             }
         }
         Optional<NodeName> other = mustActElsewhere(command.kind(), loop);

@@ -17,6 +17,7 @@ import io.understudy.node.face.Hosts;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Status;
 import io.understudy.text.Phrase;
+
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -91,7 +92,7 @@ public final class HostDesk implements Hosts {
         Map<NodeName, CompletionStage<Word>> asked = new LinkedHashMap<>();
         for (NodeName other : members) {
             if (!other.equals(node.name())) {
-                asked.put(other, HostWords.ask(client, other, wall));
+                asked.put(other, HostWords.ask(client, other, wall, LIMIT));
             }
         }
         return members.stream()

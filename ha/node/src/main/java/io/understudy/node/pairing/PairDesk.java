@@ -4,9 +4,6 @@ import io.understudy.cluster.member.HostWords;
 import io.understudy.cluster.member.HostWords.Word;
 import io.understudy.cluster.neighbour.Neighbours;
 import io.understudy.cluster.peer.PeerClient;
-import io.understudy.cluster.peer.PeerEndpoint;
-import io.understudy.cluster.peer.PeerServer;
-import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.address.VirtualAddress;
 import io.understudy.core.config.database.DatabaseConfiguration;
@@ -36,29 +33,30 @@ import io.understudy.node.face.Pairing;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Status;
 import io.understudy.node.history.Happenings;
+import io.understudy.node.hostcheck.HostAnswers;
+import io.understudy.node.hostcheck.HostCheck;
+import io.understudy.node.hostcheck.HostCheckRunner;
+import io.understudy.storage.registry.InstalledServers;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the hosts of two nodes, and makes them a pair. */
 public final class PairDesk implements Pairing {
 
-    private static final PeerEndpoint<Needs, ServingTraits> HOST =
-            PeerEndpoint.call("/pairing/host", Needs.class, ServingTraits.class);
-
-    /** The first question of a host may have PostgreSQL unpacked there. */
+    private static final HostCheck<Needs, ServingTraits> TRAITS =
+            new HostCheck<>("pairing", Needs.class, ServingTraits.class);
+    private static final HostCheck<Void, HostInventory> INVENTORY =
+            new HostCheck<>("inventory", Void.class, HostInventory.class);
     private static final Duration LIMIT = Duration.ofSeconds(18);
 
     private final NodeConfiguration node;
@@ -69,7 +67,7 @@ public final class PairDesk implements Pairing {
     private final Happenings happenings;
     private final PeerClient client;
     private final Clock wall;
-    private final HostInventories inventories;
+    private final HostCheckRunner hosts;
 
     /** On the wire: ports that will be needed. */
     record Needs(List<Integer> ports) {}
@@ -82,7 +80,7 @@ public final class PairDesk implements Pairing {
             Ledger ledger,
             Status status,
             Happenings happenings,
-            PeerServer server,
+            HostCheckRunner hosts,
             PeerClient client,
             Clock wall) {
         this.node = node;
@@ -93,19 +91,37 @@ public final class PairDesk implements Pairing {
         this.happenings = happenings;
         this.client = client;
         this.wall = wall;
-        this.inventories = new HostInventories(node.name(), server, client);
-        server.handle(HOST, request -> host.traits(request.body().ports()));
+        this.hosts = hosts;
+        hosts.register(TRAITS, needs -> host.traits(needs.ports()));
+        hosts.register(
+                INVENTORY,
+                nothing ->
+                        new HostInventory(
+                                node.name().value(),
+                                true,
+                                InstalledUnits.list(),
+                                InstalledServers.below(Path.of("/var/lib"))));
     }
 
     @Override
     public List<HostInventory> inventory() {
-        return status.view().members().stream()
-                .filter(member -> !member.role().equals("WITNESS") && !member.removed())
+        List<ClusterView.Member> nodes =
+                status.view().members().stream()
+                        .filter(member -> !member.role().equals("WITNESS") && !member.removed())
+                        .toList();
+        HostAnswers<HostInventory> answers =
+                hosts.ask(
+                        INVENTORY,
+                        nodes.stream()
+                                .filter(PairDesk::isOnline)
+                                .map(one -> NodeName.of(one.name()))
+                                .toList(),
+                        null);
+        return nodes.stream()
                 .map(
-                        member ->
-                                isOnline(member)
-                                        ? inventories.of(NodeName.of(member.name()))
-                                        : HostInventory.unknown(member.name()))
+                        one ->
+                                answers.of(NodeName.of(one.name()))
+                                        .orElseGet(() -> HostInventory.unknown(one.name())))
                 .toList();
     }
 
@@ -129,11 +145,18 @@ public final class PairDesk implements Pairing {
         }
         Optional<InstanceConfiguration> instance = instance(plan);
         List<Integer> ports = ports(plan, instance);
-        // Both look at the same time.
-        CompletionStage<ServingTraits> one = ask(home, List.of());
-        CompletionStage<ServingTraits> other = ask(backup, ports);
+        HostAnswers<ServingTraits> answers =
+                hosts.ask(
+                        TRAITS,
+                        List.of(NodeName.of(home.name()), NodeName.of(backup.name())),
+                        new Needs(ports));
         return HostComparison.of(
-                side(home, one), side(backup, other), ports, address(plan, home, backup));
+                side(home, answers), side(backup, answers), ports, address(plan, home, backup));
+    }
+
+    /** Returns whether a host outside the cluster has a planned address, as a node sees it. */
+    public boolean isInUse(String address, NodeName asked) {
+        return ConfiguredAddress.parse(address).flatMap(wanted -> rival(asked, wanted)).isPresent();
     }
 
     private static ClusterView.Member member(ClusterView view, String field, String name)
@@ -185,39 +208,42 @@ public final class PairDesk implements Pairing {
                 .collect(Collectors.toSet());
     }
 
-    private CompletionStage<ServingTraits> ask(ClusterView.Member member, List<Integer> ports) {
-        NodeName name = NodeName.of(member.name());
-        return name.equals(node.name())
-                ? CompletableFuture.completedFuture(host.traits(ports))
-                : client.call(name, HOST, new Needs(ports), LIMIT);
-    }
-
-    private Side side(ClusterView.Member member, CompletionStage<ServingTraits> serving)
+    private Side side(ClusterView.Member member, HostAnswers<ServingTraits> answers)
             throws RefusedException {
         NodeName name = NodeName.of(member.name());
+        ServingTraits serving =
+                answers.of(name).orElseThrow(() -> silent(name, answers.silent().get(name)));
         Word word =
                 name.equals(node.name())
                         ? new Word(HostWords.own(host.data(), wall), 0)
-                        : await(name, HostWords.ask(client, name, wall));
+                        : PeerClient.answered(name, HostWords.ask(client, name, wall, LIMIT), LIMIT)
+                                .orElseThrow(
+                                        () ->
+                                                silent(
+                                                        name,
+                                                        Phrase.of(
+                                                                "host-check.late",
+                                                                LIMIT.toSeconds())));
         return new Side(
                 member.name(),
                 String.valueOf(member.version()),
                 word.traits(),
                 word.aheadMillis(),
-                await(name, serving));
+                serving);
     }
 
-    /** One that is in force is this cluster's own, wherever it is. */
+    private static RefusedException silent(NodeName name, Phrase why) {
+        return new RefusedException(
+                ErrorCode.PEER_NOT_READY,
+                Phrase.of("does-not-say-how", name, why.asClause()),
+                Phrase.of("look-whether-runs-same"));
+    }
+
     private Optional<Sought> address(
             PairPlan plan, ClusterView.Member home, ClusterView.Member backup) {
         if (plan.address() == null) {
             return Optional.empty();
         }
-        List<ConfiguredAddress> own =
-                configurations.groups().stream()
-                        .flatMap(g -> g.instances().stream())
-                        .flatMap(i -> i.virtualAddresses().stream())
-                        .toList();
         NodeName other =
                 Stream.of(backup, home)
                         .map(m -> NodeName.of(m.name()))
@@ -225,22 +251,17 @@ public final class PairDesk implements Pairing {
                         .findFirst()
                         .orElseThrow();
         return ConfiguredAddress.parse(plan.address())
-                .map(
-                        wanted ->
-                                new Sought(
-                                        wanted.address().toString(),
-                                        own.stream()
-                                                        .anyMatch(
-                                                                o ->
-                                                                        o.address()
-                                                                                .equals(
-                                                                                        wanted
-                                                                                                .address()))
-                                                ? Optional.empty()
-                                                : rival(other, wanted)));
+                .map(wanted -> new Sought(wanted.address().toString(), rival(other, wanted)));
     }
 
+    /** An address that is in force is this cluster's own, wherever it is. */
     private Optional<String> rival(NodeName asked, ConfiguredAddress address) {
+        if (configurations.groups().stream()
+                .flatMap(g -> g.instances().stream())
+                .flatMap(i -> i.virtualAddresses().stream())
+                .anyMatch(own -> own.address().equals(address.address()))) {
+            return Optional.empty();
+        }
         return Neighbours.ask(client, asked, address.address())
                 .toCompletableFuture()
                 .join()
@@ -264,21 +285,6 @@ public final class PairDesk implements Pairing {
                     .isPresent();
         } catch (IOException cannotAsk) {
             return true;
-        }
-    }
-
-    private static <T> T await(NodeName name, CompletionStage<T> answer) throws RefusedException {
-        try {
-            return answer.toCompletableFuture().get(LIMIT.toMillis() + 500, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new RefusedException(
-                    ErrorCode.PEER_NOT_READY,
-                    Phrase.of("does-not-say-how", name, Trouble.describe(e)),
-                    Phrase.of("look-whether-runs-same"));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RefusedException(
-                    ErrorCode.PEER_NOT_READY, Phrase.of("asking-was-cut-short", name));
         }
     }
 

@@ -12,6 +12,7 @@ import io.understudy.node.service.BuiltInCheck;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.ServiceProber;
 import io.understudy.storage.replica.Replica;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -109,6 +110,8 @@ public record ClientProbes(
                                             .isPresent()));
         } else if (service.probe() instanceof Probe.Tcp tcp) {
             return Optional.of(network("TCP", host, tcp));
+        } else if (service.probe() instanceof Probe.Exchange exchange) {
+            return Optional.of(network("REQUEST", host, exchange));
         } else if (service.probe() instanceof Probe.Http http) {
             return Optional.of(network("HTTP", host, http));
         }

@@ -17,25 +17,21 @@ import io.understudy.node.face.ProtectionPlan;
 import io.understudy.node.face.ProtectionPlan.PlanEntry;
 import io.understudy.node.face.ProtectionProgress;
 import io.understudy.node.face.RefusedException;
-import io.understudy.node.survey.Packages;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /** Passes each request about an application to the node that has to act. */
 public final class ApplicationService implements Applications {
 
     private static final PeerEndpoint<Request, Reply> CALL =
             PeerEndpoint.nodeCall("/application", Request.class, Reply.class);
-    private static final PeerEndpoint<Names, Names> PACKAGES =
-            PeerEndpoint.nodeCall("/application/packages", Names.class, Names.class);
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration SHORT_LIMIT = Duration.ofSeconds(10);
 
@@ -45,11 +41,21 @@ public final class ApplicationService implements Applications {
         UNPROTECT,
         PROGRESS,
         RECOVER_FILES,
-        RESTART
+        RESTART,
+        CREATE_PATHS
     }
 
     /** On the wire. */
-    record Request(Action action, String instance, ProtectRequest protect, String by) {}
+    record Request(
+            Action action,
+            String instance,
+            ProtectRequest protect,
+            String by,
+            List<PathTemplate> paths) {
+        Request(Action action, String instance, ProtectRequest protect, String by) {
+            this(action, instance, protect, by, null);
+        }
+    }
 
     /** On the wire: the field that fits the action, or a refusal. */
     record Reply(
@@ -61,9 +67,6 @@ public final class ApplicationService implements Applications {
 
     /** On the wire. */
     record Refusal(ErrorCode code, Phrase message, Phrase next) {}
-
-    /** On the wire: packages, or the commands that install the missing ones. */
-    record Names(List<String> names) {}
 
     private final ProtectContext context;
     private final NodeName self;
@@ -86,7 +89,7 @@ public final class ApplicationService implements Applications {
                                 null, null, null, new Refusal(e.code(), e.message(), e.next()));
                     }
                 });
-        server.handle(PACKAGES, request -> new Names(missing(self, request.body().names())));
+        context.hosts().register(Planner.MISSING_PACKAGES, Planner::missing);
         checks.register(
                 "protection",
                 Duration.ofSeconds(1),
@@ -107,13 +110,12 @@ public final class ApplicationService implements Applications {
 
     @Override
     public ProtectionPlan plan(ProtectRequest request) throws RefusedException {
-        return on(member(request.home()), new Request(Action.PLAN, null, request, null)).plan();
+        return on(home(request), new Request(Action.PLAN, null, request, null)).plan();
     }
 
     @Override
     public ProtectionProgress protect(ProtectRequest request, String by) throws RefusedException {
-        return on(member(request.home()), new Request(Action.PROTECT, null, request, by))
-                .progress();
+        return on(home(request), new Request(Action.PROTECT, null, request, by)).progress();
     }
 
     @Override
@@ -150,6 +152,12 @@ public final class ApplicationService implements Applications {
         NodeName standby = instance.peerOf(context.active(instance));
         on(standby, new Request(Action.RESTART, name.value(), null, null));
         return standby;
+    }
+
+    /** An instance is extended where it is active. */
+    private NodeName home(ProtectRequest request) throws RefusedException {
+        Optional<InstanceConfiguration> extended = request.extendedInstance(context.instances());
+        return extended.isPresent() ? context.active(extended.get()) : member(request.home());
     }
 
     private NodeName member(String name) throws RefusedException {
@@ -243,6 +251,12 @@ public final class ApplicationService implements Applications {
             case RECOVER_FILES ->
                     new Reply(
                             null, null, files.recover(context.instance(request.instance())), null);
+            case CREATE_PATHS -> {
+                for (PathTemplate path : request.paths()) {
+                    path.create();
+                }
+                yield Reply.of(null);
+            }
             case RESTART -> {
                 context.recoveries()
                         .restart(InstanceName.of(request.instance()), () -> null)
@@ -268,7 +282,7 @@ public final class ApplicationService implements Applications {
                     Phrase.of("protect.active-elsewhere", joined.get().name(), active),
                     Phrase.of("protect.active-elsewhere.next", joined.get().name(), active));
         }
-        Planner.Result result = planner.plan(joined, this::missing);
+        Planner.Result result = planner.plan(joined);
         ProtectionPlan plan = result.plan();
         if (request.action() == Action.PLAN) {
             return new Reply(plan, null, null, null);
@@ -284,21 +298,17 @@ public final class ApplicationService implements Applications {
             throw new RefusedException(
                     ErrorCode.REFUSED, obstacle.get(), Phrase.of("protect.plan-again"));
         }
-        return Reply.of(workflow.protect(result, request.by()));
-    }
-
-    private List<String> missing(NodeName node, List<String> packages) throws IOException {
-        if (!node.equals(self)) {
-            return context.peering()
-                    .client()
-                    .ask(node, PACKAGES, new Names(packages), SHORT_LIMIT)
-                    .names();
+        if (result.createsPaths()) {
+            List<String> paths =
+                    plan.entries().stream()
+                            .filter(one -> one.kind().equals("files"))
+                            .map(PlanEntry::value)
+                            .filter(path -> path.startsWith("/"))
+                            .toList();
+            on(
+                    NodeName.of(plan.backup()),
+                    new Request(Action.CREATE_PATHS, null, null, null, PathTemplate.of(paths)));
         }
-        Set<String> installed = Packages.versions(packages).keySet();
-        String names =
-                packages.stream()
-                        .filter(one -> !installed.contains(one))
-                        .collect(Collectors.joining(" "));
-        return names.isEmpty() ? List.of() : List.of(Packages.installCommand(names, ""));
+        return Reply.of(workflow.protect(result, request.by()));
     }
 }

@@ -3,17 +3,23 @@ package io.understudy.node.protect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.view.HostInventory.InstalledServer;
 import io.understudy.node.face.ProtectionPlan.PlanEntry;
+import io.understudy.node.paths.PathRules;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The instance that is being planned, with the reason for each part. */
 final class Draft {
@@ -22,14 +28,24 @@ final class Draft {
     final List<PlanEntry> entries = new ArrayList<>();
     final Set<PlanEntry> warnings = new LinkedHashSet<>();
     final Set<PlanEntry> obstacles = new LinkedHashSet<>();
-    final List<String> packages = new ArrayList<>();
+
+    /** What both hosts need. */
+    final Set<String> packages = new TreeSet<>();
+
+    /** The units and jobs that the user has left out. */
+    final Set<String> without = new HashSet<>();
+
+    /** Whether a profile or the user has said which database server it uses, if any. */
+    boolean knowsDatabase;
 
     /** The MariaDB schema whose MEMORY tables may be converted; empty if there is none. */
     String memorySchema = "";
 
+    private final Set<String> foundToCompare = new HashSet<>();
+
     /** Returns the name that a unit gives to a service or an instance. */
     static String nameOf(String unit) {
-        return unit.replaceFirst("\\.service$", "").replaceAll("[^\\w-]+", "-");
+        return unit.replaceFirst("(@-)?\\.service$", "").replaceAll("[^\\w-]+", "-");
     }
 
     static boolean isCritical(JsonNode service) {
@@ -56,7 +72,16 @@ final class Draft {
         return instance.path("services").findValuesAsText("unit");
     }
 
+    private boolean isLeftOut(String name) {
+        return without.contains(name) || without.contains(name.replaceFirst("\\.service$", ""));
+    }
+
     void addService(ObjectNode service, Phrase reason) {
+        if (service.has("unit")
+                && (isLeftOut(service.path("unit").asText())
+                        || units().contains(service.path("unit").asText()))) {
+            return;
+        }
         instance.withArrayProperty("services").add(service);
         entries.add(
                 new PlanEntry(
@@ -78,7 +103,16 @@ final class Draft {
 
     /** Sets the probe of the first service; an empty one removes it. */
     void setProbe(JsonNode probe, Phrase reason) {
-        if (instance.at("/services/0") instanceof ObjectNode service) {
+        setProbe(instance.at("/services/0"), probe, reason);
+    }
+
+    void setProbe(String unit, JsonNode probe, Phrase reason) {
+        GroupTrees.find(instance.path("services"), "unit", unit)
+                .ifPresent(service -> setProbe(service, probe, reason));
+    }
+
+    private void setProbe(JsonNode entry, JsonNode probe, Phrase reason) {
+        if (entry instanceof ObjectNode service) {
             String former = describe(service.path("probe"));
             entries.removeIf(one -> one.kind().equals("probe") && one.value().equals(former));
             service.remove("probe");
@@ -124,12 +158,15 @@ final class Draft {
                 .put("port", server.port());
     }
 
-    static boolean within(String inner, String outer) {
-        return (inner + "/").startsWith(outer.replaceFirst("/*$", "/"));
+    boolean replicates(String path) {
+        return values("files").stream().anyMatch(outer -> PathRules.within(path, outer));
     }
 
-    boolean replicates(String path) {
-        return values("files").stream().anyMatch(outer -> within(path, outer));
+    /** Returns whether a path is replicated, compared or declared local. */
+    boolean accountsFor(String path) {
+        return Stream.of("files", "database", "compare", "local")
+                .flatMap(kind -> values(kind).stream())
+                .anyMatch(outer -> PathRules.within(path, outer));
     }
 
     void addPath(String path, Phrase reason) {
@@ -140,9 +177,23 @@ final class Draft {
     void addFiles(JsonNode files, Phrase reason) {
         String path = files.path("path").asText();
         if (!replicates(path)) {
-            removePaths(inner -> within(inner, path));
+            removePaths(inner -> PathRules.within(inner, path));
+            Predicate<String> covered =
+                    one -> foundToCompare.contains(one) && PathRules.within(one, path);
+            if (instance.get("compare") instanceof ArrayNode compared) {
+                compared.removeIf(one -> covered.test(one.asText()));
+            }
+            entries.removeIf(one -> one.kind().equals("compare") && covered.test(one.value()));
             instance.withArrayProperty("files").add(files);
             entries.add(new PlanEntry("files", path, reason));
+        }
+    }
+
+    /** Compares a path that was found, until a directory around it is replicated. */
+    void compareFound(String path, Phrase reason) {
+        if (!values("compare").contains(path)) {
+            foundToCompare.add(path);
+            addText("compare", path, reason);
         }
     }
 
@@ -152,20 +203,57 @@ final class Draft {
         entries.removeIf(one -> one.kind().equals("files") && unwanted.test(one.value()));
     }
 
-    /** Adds to {@code jobs} or {@code compare}. */
+    /** Adds to {@code jobs}, {@code compare} or {@code local}. */
     void addText(String key, String value, Phrase reason) {
-        if (!values(key).contains(value)) {
+        if (!values(key).contains(value) && !isLeftOut(value)) {
             instance.withArrayProperty(key).add(value);
             entries.add(new PlanEntry(key, value, reason));
         }
     }
 
-    /** Returns whether an instance has one of these units or database servers. */
+    /** Returns whether an instance has one of these units, database servers or replicated paths. */
     boolean sharesWith(InstanceConfiguration other) {
         return other.units().stream().anyMatch(units()::contains)
+                || other.absoluteFiles().stream()
+                        .anyMatch(
+                                theirs ->
+                                        replicates(theirs)
+                                                || values("files").stream()
+                                                        .anyMatch(
+                                                                ours ->
+                                                                        PathRules.within(
+                                                                                ours, theirs)))
                 || other.databases().stream()
                         .flatMap(one -> one.adoption().stream())
                         .anyMatch(one -> values("database").contains(one.directory()));
+    }
+
+    /** Takes the paths that are local or compared out of what an instance replicates. */
+    void exclude(ObjectNode from) {
+        for (String path :
+                Stream.concat(values("local").stream(), values("compare").stream()).toList()) {
+            from.withArrayProperty("files").removeIf(one -> one.path("path").asText().equals(path));
+            for (JsonNode files : from.path("files")) {
+                String outer = files.path("path").asText();
+                if (PathRules.within(path, outer)) {
+                    String pattern = path.substring(outer.length());
+                    ArrayNode patterns = ((ObjectNode) files).withArrayProperty("exclude");
+                    patterns.removeIf(one -> one.asText().equals(pattern)).add(pattern);
+                }
+            }
+        }
+    }
+
+    /** Returns the plan as a profile, for the user to edit. */
+    ObjectNode asProfile() {
+        ObjectNode profile = GroupTrees.object().putPOJO("packages", List.copyOf(packages));
+        profile.setAll(instance.deepCopy().remove(List.of("addresses")));
+        if (knowsDatabase) {
+            profile.withArrayProperty("databases");
+        }
+        return memorySchema.isEmpty()
+                ? profile
+                : profile.put("convert-memory-tables", memorySchema);
     }
 
     /**
@@ -209,12 +297,18 @@ final class Draft {
                             list.valueStream()
                                     .anyMatch(
                                             one ->
-                                                    within(
+                                                    PathRules.within(
                                                             item.path("path").asText(),
                                                             one.path("path").asText()));
                     default -> list.valueStream().anyMatch(item::equals);
                 };
         if (!present) {
+            if (key.equals("files")) {
+                list.removeIf(
+                        inner ->
+                                PathRules.within(
+                                        inner.path("path").asText(), item.path("path").asText()));
+            }
             if (key.equals("services") && item instanceof ObjectNode service) {
                 if (known.test("unit")) {
                     service.retain("name", "probe", "interval", "delay", "critical")

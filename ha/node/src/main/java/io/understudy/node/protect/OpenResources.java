@@ -2,21 +2,22 @@ package io.understudy.node.protect;
 
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.view.HostInventory.InstalledServer;
+import io.understudy.node.paths.OpenFiles;
 import io.understudy.os.process.Command;
-import java.io.File;
+
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,17 +26,24 @@ import java.util.stream.Collectors;
  * @param listeners the TCP ports, with the address of each; empty for all addresses
  * @param peers the other ends of connections: {@code ADDRESS:PORT}, or the path of a Unix socket
  * @param written the regular files that are open for writing
+ * @param bound each {@code ADDRESS:PORT} at which they listen
  */
-record OpenResources(SortedMap<Integer, String> listeners, Set<String> peers, Set<Path> written) {
+record OpenResources(
+        SortedMap<Integer, String> listeners,
+        Set<String> peers,
+        Set<Path> written,
+        Set<String> bound) {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
-    private static final int MAX_PROCESSES = 100;
 
     static OpenResources of(List<Long> processes) throws IOException {
-        OpenResources found = new OpenResources(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
-        Set<String> inodes = new HashSet<>();
-        processes.stream().limit(MAX_PROCESSES).forEach(pid -> found.addFiles(pid, inodes));
+        OpenFiles files = OpenFiles.of(processes);
+        OpenResources found =
+                new OpenResources(
+                        new TreeMap<>(), new TreeSet<>(), files.written(), new HashSet<>());
+        Set<String> inodes = files.sockets();
         for (String[] row : sockets("-tle", inodes)) {
+            found.bound.add(row[3]);
             int colon = row[3].lastIndexOf(':');
             found.listeners.merge(
                     Integer.valueOf(row[3].substring(colon + 1)),
@@ -74,23 +82,29 @@ record OpenResources(SortedMap<Integer, String> listeners, Set<String> peers, Se
                 .toList();
     }
 
-    private void addFiles(long pid, Set<String> inodes) {
-        File directory = new File("/proc/" + pid + "/fd");
-        for (File descriptor : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
-            try {
-                Path target = Files.readSymbolicLink(descriptor.toPath());
-                if (target.toString().startsWith("socket:")) {
-                    inodes.add(target.toString().replaceAll("\\D", ""));
-                } else if (Files.isRegularFile(target)
-                        && Files.getPosixFilePermissions(
-                                        descriptor.toPath(), LinkOption.NOFOLLOW_LINKS)
-                                .contains(PosixFilePermission.OWNER_WRITE)) {
-                    written.add(target);
-                }
-            } catch (IOException closed) {
-                // The process goes on working meanwhile.
+    /** Returns the service whose process listens at a Unix socket. */
+    static Optional<String> unitAt(Path socket) throws IOException {
+        Matcher pid =
+                Pattern.compile("pid=(\\d+)")
+                        .matcher(
+                                Command.of(
+                                                "sh",
+                                                "-c",
+                                                "PATH=$PATH:/usr/sbin; exec ss -Hlxp src \"$0\"",
+                                                socket.toString())
+                                        .ignoreErrors()
+                                        .run(LIMIT)
+                                        .output());
+        while (pid.find()) {
+            Path groups = Path.of("/proc", pid.group(1), "cgroup");
+            Matcher unit =
+                    Pattern.compile("(?m)^0::.*/([^/]+\\.service)")
+                            .matcher(Files.exists(groups) ? Files.readString(groups) : "");
+            if (unit.find()) {
+                return Optional.of(unit.group(1));
             }
         }
+        return Optional.empty();
     }
 
     boolean connectsTo(InstalledServer server, String ownAddress) {

@@ -4,33 +4,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
-import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.config.groupfile.ValidationContext;
-import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.config.parse.Problem;
+import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.pairing.PairPlan;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.ExplanationView.Sentence;
-import io.understudy.core.view.HostInventory.InstalledServer;
+import io.understudy.host.packages.Packages;
 import io.understudy.node.face.ApplyView;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.ProtectRequest;
 import io.understudy.node.face.ProtectionPlan;
 import io.understudy.node.face.ProtectionPlan.PlanEntry;
 import io.understudy.node.face.RefusedException;
-import io.understudy.node.pairing.InstalledUnits;
-import io.understudy.node.service.ServiceProber;
-import io.understudy.node.service.SystemdUnit;
-import io.understudy.storage.registry.InstalledServers;
+import io.understudy.node.hostcheck.HostAnswers;
+import io.understudy.node.hostcheck.HostCheck;
+import io.understudy.node.paths.UsedPaths;
+import io.understudy.node.survey.HostDifferences;
+import io.understudy.node.survey.HostDifferences.Difference;
 import io.understudy.text.Phrase;
-import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,21 +37,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes one plan, on the node that runs the application. It changes nothing. */
 final class Planner {
 
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    /** Asks which of some packages a host lacks. */
+    static final HostCheck<Names, Names> MISSING_PACKAGES =
+            new HostCheck<>("packages", Names.class, Names.class);
+
     private static final Phrase BY_USER = Phrase.of("protect.by-user");
 
-    /** {@code apply} only warns of these, but the application would stop or stay unprotected. */
-    private static final Set<String> BLOCKING =
-            Set.of(
-                    "notice.HOST_NOT_CHECKED",
-                    "notice.ADDRESSES_NOT_CHECKED",
-                    "notice.ADDRESSES_NOT_PERMITTED");
+    /** On the wire. */
+    record Names(List<String> names) {}
 
     private final ProtectContext context;
     private final ProtectRequest request;
@@ -62,12 +60,14 @@ final class Planner {
     private final Draft draft = new Draft();
     private final List<Sentence> notices = new ArrayList<>();
     private final List<String> memoryTables = new ArrayList<>();
-    private String application;
+    private final String application;
+    private final List<String> missingOnStandby = new ArrayList<>();
 
     /**
      * A plan, and what is needed to carry it out.
      *
      * @param before the instance that is extended, or null
+     * @param createsPaths whether the standby lacks some of the replicated paths
      * @param version of the configuration that it builds on
      */
     record Result(
@@ -75,135 +75,31 @@ final class Planner {
             ObjectNode group,
             ObjectNode before,
             List<String> memoryTables,
+            boolean createsPaths,
             String version) {}
-
-    /** Returns the commands that install what a node lacks of some packages. */
-    interface PackageCheck {
-        List<String> missing(NodeName node, List<String> packages) throws IOException;
-    }
 
     Planner(ProtectContext context, ProtectRequest request) {
         this.context = context;
         this.request = request;
         this.self = context.node().name().value();
         this.version = context.configurations().version();
-        this.application = Objects.requireNonNullElse(request.application(), "").strip();
+        this.application = request.label();
     }
 
     /** Examines this host, and returns the instance that the application has to join. */
     Optional<InstanceConfiguration> discover() throws IOException, InterruptedException {
-        List<InstalledServer> servers =
-                new ArrayList<>(InstalledServers.below(Path.of("/var/lib")));
-        context.instances()
-                .filter(one -> one.concerns(context.node().name()))
-                .flatMap(one -> one.databases().stream())
-                .forEach(
-                        one ->
-                                one.adoption()
-                                        .ifPresent(
-                                                adopted ->
-                                                        servers.add(
-                                                                new InstalledServer(
-                                                                        ConfigSyntax.of(
-                                                                                one.engine()),
-                                                                        adopted.directory(),
-                                                                        one.port()))));
-        Discovery discovery =
-                new Discovery(context.systemctl(), servers, context.node().address(), draft);
-        try {
-            identify(discovery);
-            override(discovery);
-            discovery.observe(request.database() == null);
-        } catch (PhrasedIOException e) {
-            draft.refuse("application", Phrase.cause(e));
-        }
-        return context.instances()
-                .filter(one -> one.concerns(context.node().name()) && draft.sharesWith(one))
-                .findFirst()
-                .or(
-                        () ->
-                                context.instances()
-                                        .filter(one -> one.name().value().equals(request.name()))
-                                        .findFirst());
+        return new Discovery(context, request, draft).run();
     }
 
-    private void identify(Discovery discovery) throws IOException, InterruptedException {
-        Map<String, Path> profiles = Profiles.ofHost().list();
-        if (request.command() != null) {
-            application = Objects.requireNonNullElse(request.name(), "application");
-            draft.addService(
-                    GroupTrees.object()
-                            .put("name", application)
-                            .put("kind", "process")
-                            .set("start", GroupTrees.json(request.command())),
-                    BY_USER);
-            draft.warn("protect.stop-process", self);
-            return;
-        }
-        context.systemctl().requireRunning(LIMIT);
-        if (profiles.containsKey(application)) {
-            discovery.fromProfile(application, Profiles.read(profiles.get(application)));
-            return;
-        }
-        String name = application.replaceFirst("(\\.service)?$", ".service");
-        if (!name.matches("\\w[\\w:.\\\\-]*(@[\\w:.\\\\-]+)?\\.service")
-                || context.systemctl().show(name, LIMIT).get("LoadState").equals("not-found")) {
-            throw new PhrasedIOException(
-                    "protect.unknown", application, self, String.join(", ", profiles.keySet()));
-        }
-        SystemdUnit unit =
-                context.systemctl().show(context.systemctl().show(name, LIMIT).get("Id"), LIMIT);
-        if (InstalledUnits.belongsToHost(unit.name())) {
-            throw new PhrasedIOException("protect.host-unit", unit.name());
-        }
-        discovery.fromUnit(unit);
-    }
-
-    private void override(Discovery discovery) {
-        if (request.probe() != null) {
-            draft.setProbe(GroupTrees.json(request.probe()), BY_USER);
-        }
-        if (request.database() != null) {
-            ObjectNode chosen = (ObjectNode) GroupTrees.json(request.database());
-            draft.instance.remove("databases");
-            draft.entries.removeIf(one -> one.kind().equals("database"));
-            if (!chosen.isEmpty()) {
-                String directory = chosen.path("adopt").asText().replaceFirst("/+$", "");
-                Optional<ObjectNode> known =
-                        discovery.servers().stream()
-                                .filter(one -> one.directory().equals(directory))
-                                .map(Draft::database)
-                                .findFirst();
-                if (known.isPresent() || chosen.has("engine")) {
-                    draft.addDatabase(
-                            known.orElse(GroupTrees.object().put("name", "db"))
-                                    .setAll(chosen.put("adopt", directory)),
-                            BY_USER);
-                } else {
-                    draft.refuse("database", Phrase.of("protect.no-server", directory));
-                }
-            }
-        }
-        if (request.files() != null) {
-            draft.removePaths(path -> !request.files().contains(path));
-        }
-        for (String path :
-                Stream.concat(listed(request.files()), listed(request.extraFiles())).toList()) {
-            if (!path.startsWith("/") || discovery.overlapsDatabase(path)) {
-                draft.refuse("files", Phrase.of("protect.bad-path", path));
-            } else {
-                draft.addPath(path, BY_USER);
-            }
-        }
-        listed(request.jobs()).forEach(job -> draft.addText("jobs", job, BY_USER));
-    }
-
-    private static Stream<String> listed(List<String> values) {
-        return Stream.ofNullable(values).flatMap(List::stream).map(String::valueOf);
+    /** Answers {@link #MISSING_PACKAGES} for this host. */
+    static Names missing(Names packages) throws IOException {
+        Set<String> installed = Packages.versions(packages.names()).keySet();
+        return new Names(
+                packages.names().stream().filter(one -> !installed.contains(one)).toList());
     }
 
     /** Builds the group file, and checks it on both hosts. */
-    Result plan(Optional<InstanceConfiguration> joined, PackageCheck packages)
+    Result plan(Optional<InstanceConfiguration> joined)
             throws RefusedException, InterruptedException {
         ObjectNode group =
                 joined.flatMap(one -> context.groupOf(one.name().value()))
@@ -221,7 +117,10 @@ final class Planner {
                         .orElse(
                                 Objects.requireNonNullElse(
                                         request.name(), Draft.nameOf(application)));
-        boolean found = !draft.entries.isEmpty();
+        boolean found =
+                joined.isPresent()
+                        || !draft.values("service").isEmpty()
+                        || !draft.values("database").isEmpty();
         if (request.address() != null) {
             draft.instance.putArray("addresses").add(request.address());
             draft.entries.add(new PlanEntry("address", request.address(), BY_USER));
@@ -230,7 +129,9 @@ final class Planner {
         }
         ObjectNode before = GroupTrees.find(group.path("instances"), "name", name).orElse(null);
         if (joined.isPresent()) {
-            draft.warn("protect.joins", name);
+            if (!name.equals(application)) {
+                draft.warn("protect.joins", name);
+            }
             if (request.name() != null && !request.name().equals(name)) {
                 draft.refuse("name", Phrase.of("protect.must-join", name));
             }
@@ -245,21 +146,25 @@ final class Planner {
                                 .put("name", name)
                                 .put("home", self)
                                 .setAll(draft.instance);
+        draft.exclude(instance);
         ObjectNode changed = GroupTrees.with(group, instance);
         String document = YamlDocument.write(GroupTrees.plain(changed));
         if (backup.isEmpty()) {
             draft.refuse("home", Phrase.of("protect.no-standby", self));
-        } else {
-            checkHosts(backup, packages);
-            if (found) {
-                checkDocument(document, name);
-                checkProbes();
+        } else if (checkHosts(NodeName.of(backup)) && found) {
+            if (checkDocument(document, name, backup)) {
+                compareHosts(document, name, NodeName.of(backup));
             }
+            checkProbes();
+        }
+        if (!missingOnStandby.isEmpty()) {
+            draft.warn("protect.creates", backup, String.join(", ", missingOnStandby));
         }
         if (!draft.units().isEmpty()) {
             draft.warn("protect.restarts", String.join(", ", draft.units()), self, backup);
         }
-        if (!draft.values("service").isEmpty() && draft.values("probe").isEmpty()) {
+        if (!draft.values("service").isEmpty()
+                && draft.values("probe").stream().allMatch(probe -> probe.matches("tcp: [^,]*"))) {
             draft.warn("protect.no-probe");
         }
         if (!draft.values("files").isEmpty()) {
@@ -277,10 +182,12 @@ final class Planner {
                         List.copyOf(draft.obstacles),
                         notices,
                         document,
+                        YamlDocument.write(GroupTrees.plain(draft.asProfile())),
                         digest),
                 changed,
                 before,
                 memoryTables,
+                !missingOnStandby.isEmpty(),
                 version);
     }
 
@@ -332,64 +239,100 @@ final class Planner {
         return GroupTrees.newGroup(name, self, clear ? others.get(0) : self);
     }
 
-    private void checkHosts(String backup, PackageCheck packages) {
+    /** Returns false if a host cannot be asked, which makes further checks pointless. */
+    private boolean checkHosts(NodeName backup) {
+        HostAnswers<Names> missing =
+                context.hosts()
+                        .ask(
+                                MISSING_PACKAGES,
+                                List.of(context.node().name(), backup),
+                                new Names(List.copyOf(draft.packages)));
+        missing.facts()
+                .forEach(
+                        (node, packages) -> {
+                            if (!packages.names().isEmpty()) {
+                                draft.refuse(
+                                        "application",
+                                        Phrase.of(
+                                                "protect.no-package",
+                                                node,
+                                                Packages.installCommand(
+                                                        String.join(" ", packages.names()), "")));
+                            }
+                        });
         try {
-            for (String node : List.of(self, backup)) {
-                packages.missing(NodeName.of(node), draft.packages)
-                        .forEach(
-                                command ->
-                                        draft.refuse(
-                                                "application",
-                                                Phrase.of("protect.no-package", node, command)));
+            missing.requireAll();
+        } catch (IOException e) {
+            draft.refuse("home", Phrase.cause(e));
+            return false;
+        }
+        if (request.address() != null && context.pairing().isInUse(request.address(), backup)) {
+            draft.refuse("address", Phrase.of("protect.address-in-use", request.address()));
+        }
+        return true;
+    }
+
+    /** Returns whether the group file can be read, and changes something. */
+    private boolean checkDocument(String document, String name, String backup)
+            throws RefusedException {
+        try {
+            ApplyView view = context.groups().applyProtection(document, "", true, version);
+            notices.addAll(view.notices());
+            if (view.differences().isEmpty() && draft.obstacles.isEmpty()) {
+                draft.refuse("protected", Phrase.of("protect.already", application, name));
             }
-            if (request.address() != null
-                    && context
-                            .pairing()
-                            .compare(
-                                    new PairPlan(
-                                            null,
-                                            null,
-                                            self,
-                                            backup,
-                                            request.address(),
-                                            null,
-                                            null,
-                                            null,
-                                            null,
-                                            null,
-                                            null))
-                            .rows()
-                            .stream()
-                            .anyMatch(
-                                    row ->
-                                            row.what().equals("address")
-                                                    && !row.level().equals("FITS"))) {
-                draft.refuse("address", Phrase.of("protect.address-in-use", request.address()));
+            return !view.differences().isEmpty();
+        } catch (InvalidConfigurationException e) {
+            notices.addAll(e.notices());
+            for (Problem problem : e.problems()) {
+                Optional<Phrase> missing = problem.problem().find("files.missing");
+                if (missing.isPresent()
+                        && problem.problem().values().get(0).toString().equals(backup)) {
+                    missingOnStandby.add(missing.get().values().get(0).toString());
+                } else {
+                    refuse(problem);
+                }
             }
-        } catch (IOException | RefusedException | InvalidConfigurationException e) {
-            draft.refuse("home", Phrase.of("protect.not-checked", backup));
+            return YamlDocument.groups(document, ValidationContext.unknown()).isGood();
         }
     }
 
-    private void checkDocument(String document, String name) throws RefusedException {
+    /** What is only compared has to be equal before the application is called protected. */
+    private void compareHosts(String document, String name, NodeName backup) {
         try {
-            ApplyView view = context.groups().apply(document, "", true, Optional.of(version));
-            notices.addAll(view.notices());
-            if (view.differences().isEmpty()) {
-                draft.refuse("protected", Phrase.of("protect.already", application, name));
-            }
-        } catch (InvalidConfigurationException e) {
-            notices.addAll(e.notices());
-            e.problems().forEach(this::refuse);
+            Map<Boolean, List<Difference>> bySeriousness =
+                    context
+                            .surveys()
+                            .compare(
+                                    document,
+                                    InstanceName.of(name),
+                                    UsedPaths.owners(draft.values("files")),
+                                    backup)
+                            .stream()
+                            .collect(
+                                    Collectors.partitioningBy(
+                                            one -> one.serious() && !draft.units().isEmpty()));
+            HostDifferences.fixes(bySeriousness.get(true))
+                    .ifPresent(
+                            fixes ->
+                                    draft.refuse(
+                                            "application",
+                                            Phrase.of(
+                                                    "protect.hosts-differ",
+                                                    backup,
+                                                    HostDifferences.names(bySeriousness.get(true)),
+                                                    fixes)));
+            HostDifferences.fixes(bySeriousness.get(false))
+                    .ifPresent(
+                            fixes ->
+                                    draft.warn(
+                                            "protect.hosts-differ",
+                                            backup,
+                                            HostDifferences.names(bySeriousness.get(false)),
+                                            fixes));
+        } catch (IOException e) {
+            draft.refuse("home", Phrase.cause(e));
         }
-        notices.stream()
-                .filter(one -> BLOCKING.contains(one.key()))
-                .forEach(
-                        one ->
-                                draft.refuse(
-                                        "home",
-                                        Phrase.of(
-                                                "protect.not-checked", one.values().get("node"))));
     }
 
     private void refuse(Problem problem) {
@@ -416,27 +359,18 @@ final class Planner {
                 field,
                 problem.mend().key().equals("mend-on")
                         ? problem.problem()
-                        : Phrase.of("problem", key, problem.problem(), problem.mend()));
+                        : Phrase.of(
+                                "problem",
+                                key.isEmpty() ? application : key,
+                                problem.problem(),
+                                problem.mend()));
     }
 
     /** Runs the health checks of what is running already. */
     private void checkProbes() throws InterruptedException {
         for (JsonNode service : draft.instance.path("services")) {
-            ObjectNode group = GroupTrees.newGroup("check", "alpha", "beta");
-            group.putArray("instances")
-                    .addObject()
-                    .put("name", "check")
-                    .putArray("services")
-                    .addObject()
-                    .put("name", "check")
-                    .put("kind", "probe")
-                    .set("probe", service.get("probe"));
-            for (GroupConfiguration read :
-                    GroupFile.read(GroupTrees.plain(group), ValidationContext.unknown())
-                            .value()
-                            .filter(any -> service.has("unit"))
-                            .orElse(List.of())) {
-                ServiceProber.failure(read.instances().get(0).services().get(0).probe(), LIMIT)
+            if (service.has("unit") && service.has("probe")) {
+                ProbeDiscovery.failure(service.get("probe"))
                         .ifPresent(
                                 why ->
                                         draft.refuse(
@@ -444,5 +378,15 @@ final class Planner {
                                                 Phrase.of("protect.probe-fails", self, why)));
             }
         }
+    }
+
+    /** Returns the paths that {@link #discover} would add or has to ask about, as one sentence. */
+    Optional<Phrase> uncovered() {
+        Stream<Phrase> paths =
+                draft.entries.stream()
+                        .filter(one -> one.kind().equals("files"))
+                        .map(one -> Phrase.of("protect.uncovered", one.value(), one.reason()));
+        return Phrase.join(
+                Stream.concat(paths, draft.obstacles.stream().map(PlanEntry::reason)).toList());
     }
 }

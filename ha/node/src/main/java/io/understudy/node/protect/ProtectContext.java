@@ -8,15 +8,18 @@ import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.ErrorCode;
-import io.understudy.node.face.Groups;
 import io.understudy.node.face.MajorityWait;
-import io.understudy.node.face.Pairing;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.history.Happenings;
+import io.understudy.node.hostcheck.HostCheckRunner;
+import io.understudy.node.operate.GroupChanges;
+import io.understudy.node.pairing.PairDesk;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.service.Systemctl;
 import io.understudy.node.status.ClusterViews;
+import io.understudy.node.survey.SurveyMonitor;
 import io.understudy.text.Phrase;
+
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,8 +34,10 @@ public record ProtectContext(
         Children children,
         Peering peering,
         Configurations configurations,
-        Groups groups,
-        Pairing pairing,
+        GroupChanges groups,
+        PairDesk pairing,
+        HostCheckRunner hosts,
+        SurveyMonitor surveys,
         ClusterViews views,
         Recoveries recoveries,
         Happenings events,

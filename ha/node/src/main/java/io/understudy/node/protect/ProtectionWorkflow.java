@@ -2,6 +2,7 @@ package io.understudy.node.protect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -13,6 +14,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.json.Json;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
+import io.understudy.node.face.ProtectRequest;
 import io.understudy.node.face.ProtectionProgress;
 import io.understudy.node.face.ProtectionProgress.ProtectionStage;
 import io.understudy.node.face.RefusedException;
@@ -23,6 +25,7 @@ import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -89,11 +92,11 @@ final class ProtectionWorkflow {
                 change,
                 () ->
                         context.groups()
-                                .apply(
+                                .applyProtection(
                                         YamlDocument.write(GroupTrees.plain(group)),
                                         by,
                                         false,
-                                        Optional.of(planned.version())));
+                                        planned.version()));
     }
 
     synchronized ProtectionProgress unprotect(InstanceConfiguration instance, String by)
@@ -215,7 +218,10 @@ final class ProtectionWorkflow {
     }
 
     private void watchStart(PendingChange change, boolean overdue)
-            throws IOException, RefusedException, InvalidConfigurationException {
+            throws IOException,
+                    InterruptedException,
+                    RefusedException,
+                    InvalidConfigurationException {
         InstanceConfiguration instance = context.instance(change.instance());
         List<ClusterView.Service> added =
                 services(change.instance())
@@ -242,7 +248,12 @@ final class ProtectionWorkflow {
                         .orElseThrow()
                         .startLimit()
                         .multipliedBy(3)
-                        .dividedBy(4);
+                        .dividedBy(4)
+                        .plus(
+                                context.recoveries()
+                                        .loop(instance.name())
+                                        .map(loop -> loop.parts().runner().unitStartTime())
+                                        .orElse(Duration.ZERO));
         boolean late =
                 added.stream().anyMatch(one -> !one.condition().equals("STOPPED"))
                         && lasts(change, "services", limit);
@@ -276,7 +287,10 @@ final class ProtectionWorkflow {
     }
 
     private void complete(PendingChange change)
-            throws IOException, RefusedException, InvalidConfigurationException {
+            throws IOException,
+                    InterruptedException,
+                    RefusedException,
+                    InvalidConfigurationException {
         edit(
                 change,
                 group -> {
@@ -288,7 +302,16 @@ final class ProtectionWorkflow {
                                                     .ifPresent(one -> one.put("critical", true)));
                     return group;
                 });
-        end(change, ProtectionStage.PROTECTED, null);
+        // The start has shown what the application really uses.
+        Planner planner = new Planner(context, ProtectRequest.extending(change.instance()));
+        planner.discover();
+        Optional<Phrase> uncovered =
+                planner.uncovered()
+                        .map(paths -> Phrase.of("protect.incomplete", change.instance(), paths));
+        end(
+                change,
+                uncovered.isPresent() ? ProtectionStage.INCOMPLETE : ProtectionStage.PROTECTED,
+                uncovered.orElse(null));
     }
 
     private void revert(PendingChange change)
@@ -365,7 +388,7 @@ final class ProtectionWorkflow {
                 context.systemctl().run(List.of("start", unit), COMMAND_LIMIT);
             }
             for (String unit : change.units()) {
-                if (!Discovery.isInUse(context.systemctl().show(unit, COMMAND_LIMIT))) {
+                if (!UnitDiscovery.isInUse(context.systemctl().show(unit, COMMAND_LIMIT))) {
                     throw new PhrasedIOException("protect.not-running", unit);
                 }
             }
@@ -390,7 +413,7 @@ final class ProtectionWorkflow {
             throws IOException {
         change.delete(context.data());
         since.keySet().removeIf(key -> key.get(0).equals(change.instance()));
-        if (problem != null) {
+        if (stage == ProtectionStage.FAILED) {
             context.events()
                     .append(
                             Optional.of(InstanceName.of(change.instance())),

@@ -1,34 +1,30 @@
 package io.understudy.node.publish;
 
-import io.understudy.cluster.document.YamlDocument;
-import io.understudy.cluster.peer.PeerClient;
-import io.understudy.cluster.peer.PeerEndpoint;
-import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
-import io.understudy.core.config.groupfile.GroupFile;
-import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.view.PublishCheckView;
 import io.understudy.core.view.PublishCheckView.PublishCheck;
 import io.understudy.node.face.ErrorCode;
-import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.Publishing;
 import io.understudy.node.face.RefusedException;
+import io.understudy.node.hostcheck.Findings;
+import io.understudy.node.hostcheck.HostAnswers;
+import io.understudy.node.hostcheck.HostCheck;
+import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,45 +33,38 @@ import java.util.stream.Stream;
 /** Tests on both nodes of an instance whether they could publish it. */
 public final class PublishChecks implements Publishing {
 
-    private static final PeerEndpoint<Request, Response> CHECK =
-            PeerEndpoint.nodeCall("/publish/check", Request.class, Response.class);
-
-    /** Longer than the slowest publisher's check. */
-    private static final Duration LIMIT = Duration.ofSeconds(15);
+    private static final HostCheck<Request, Facts> CHECK =
+            new HostCheck<>("publishing", Request.class, Facts.class);
 
     private final Publishers publishers;
     private final Supplier<List<GroupConfiguration>> inForce;
-    private final PeerClient client;
+    private final HostCheckRunner hosts;
 
-    /**
-     * On the wire: a group file, and which of its instances to check. With a lease, expiry is
-     * checked too.
-     */
-    record Request(String group, String instance, Long leaseMillis) {}
+    /** On the wire: an instance in force. With a lease, expiry is checked too. */
+    record Request(InstanceName instance, Long leaseMillis) {}
 
     /** On the wire. */
-    record Response(List<PublishCheck> checks) {}
+    public record Facts(InstanceName instance, List<PublishCheck> checks) {}
 
     /** Answers for this node from now on. */
     public PublishChecks(
             Publishers publishers,
             Supplier<List<GroupConfiguration>> inForce,
-            PeerServer server,
-            PeerClient client) {
+            HostCheckRunner hosts) {
         this.publishers = publishers;
         this.inForce = inForce;
-        this.client = client;
-        server.handle(CHECK, request -> answer(request.body()));
-    }
-
-    private Response answer(Request request) {
-        List<GroupConfiguration> groups =
-                YamlDocument.groups(request.group(), ValidationContext.unknown()).orThrow();
-        return new Response(
-                join(
-                        startHere(
-                                find(groups, InstanceName.of(request.instance())).orElseThrow(),
-                                request.leaseMillis())));
+        this.hosts = hosts;
+        hosts.register(
+                CHECK,
+                request ->
+                        collect(
+                                find(inForce.get(), request.instance())
+                                        .orElseThrow(
+                                                () ->
+                                                        new PhrasedIOException(
+                                                                "there-no-instance",
+                                                                request.instance())),
+                                request.leaseMillis()));
     }
 
     @Override
@@ -85,7 +74,7 @@ public final class PublishChecks implements Publishing {
                     find(List.of(group), name).filter(found -> !found.publish().isEmpty());
             if (instance.isPresent()) {
                 List<PublishCheck> checks =
-                        check(group, instance.get(), group.timers().lease().toMillis());
+                        check(instance.get(), group.timers().lease().toMillis());
                 boolean ready = checks.stream().allMatch(check -> check.problem() == null);
                 return new PublishCheckView(name.value(), ready, checks);
             }
@@ -96,44 +85,22 @@ public final class PublishChecks implements Publishing {
                 Phrase.of("publish.nothing.next"));
     }
 
-    /**
-     * Checks the instances whose {@code publish} section or nodes change. Others are left to the
-     * alarms, so that a name server that is away blocks no unrelated change.
-     *
-     * @return the nodes that did not answer
-     * @throws InvalidConfigurationException at the first instance that a node cannot publish
-     */
-    public Set<NodeName> requireReady(
-            List<GroupConfiguration> wanted, List<GroupConfiguration> before)
-            throws InvalidConfigurationException {
-        Set<NodeName> silent = new TreeSet<>();
-        for (GroupConfiguration group : wanted) {
-            for (InstanceConfiguration instance : group.instances()) {
-                if (!instance.publish().isEmpty() && isChanged(instance, before)) {
-                    requireReady(instance, check(group, instance, null), silent);
+    /** Refuses a proposed instance that a node could not publish. */
+    public static void evaluate(Map<NodeName, List<Facts>> hosts, Findings findings) {
+        for (Facts facts : hosts.values().stream().flatMap(List::stream).toList()) {
+            for (PublishCheck check : facts.checks()) {
+                if (check.problem() != null) {
+                    findings.problems()
+                            .add(
+                                    new Problem(
+                                            facts.instance() + ".publish." + check.method(),
+                                            Phrase.of(
+                                                    "on-node",
+                                                    check.node(),
+                                                    check.problem().asClause()),
+                                            check.next().asClause()));
                 }
             }
-        }
-        return silent;
-    }
-
-    private static void requireReady(
-            InstanceConfiguration instance, List<PublishCheck> checks, Set<NodeName> silent)
-            throws InvalidConfigurationException {
-        List<Problem> problems = new ArrayList<>();
-        for (PublishCheck check : checks) {
-            if (check.method() == null) {
-                silent.add(NodeName.of(check.node()));
-            } else if (check.problem() != null) {
-                problems.add(
-                        new Problem(
-                                instance.name() + ".publish." + check.method(),
-                                Phrase.of("on-node", check.node(), check.problem().asClause()),
-                                check.next().asClause()));
-            }
-        }
-        if (!problems.isEmpty()) {
-            throw new InvalidConfigurationException(problems);
         }
     }
 
@@ -144,7 +111,7 @@ public final class PublishChecks implements Publishing {
                     find(List.of(group), name)
                             .filter(instance -> !instance.publish().isEmpty())
                             .stream()
-                            .flatMap(instance -> check(group, instance, null).stream())
+                            .flatMap(instance -> check(instance, null).stream())
                             .filter(
                                     check ->
                                             check.method() != null
@@ -202,56 +169,53 @@ public final class PublishChecks implements Publishing {
         }
     }
 
-    private static boolean isChanged(InstanceConfiguration now, List<GroupConfiguration> before) {
-        return find(before, now.name())
-                .filter(old -> old.publish().equals(now.publish()))
-                .filter(old -> old.concerns(now.home()) && old.concerns(now.backup()))
-                .isEmpty();
+    /**
+     * Returns whether an instance's {@code publish} section or nodes change. Other instances are
+     * left to the alarms, so that a name server that is away blocks no unrelated change.
+     */
+    public static boolean isChanged(InstanceConfiguration now, List<GroupConfiguration> before) {
+        return !now.publish().isEmpty()
+                && find(before, now.name())
+                        .filter(old -> old.publish().equals(now.publish()))
+                        .filter(old -> old.concerns(now.home()) && old.concerns(now.backup()))
+                        .isEmpty();
     }
 
-    private List<PublishCheck> check(
-            GroupConfiguration group, InstanceConfiguration instance, Long leaseMillis) {
-        NodeName self = publishers.node().name();
-        List<CompletableFuture<PublishCheck>> own =
-                instance.concerns(self) ? startHere(instance, leaseMillis) : List.of();
-        Request request =
-                new Request(
-                        YamlDocument.write(GroupFile.toTree(group)),
-                        instance.name().value(),
-                        leaseMillis);
-        return Stream.of(instance.home(), instance.backup())
-                .distinct()
-                .flatMap(node -> (node.equals(self) ? join(own) : ask(node, request)).stream())
+    private List<PublishCheck> check(InstanceConfiguration instance, Long leaseMillis) {
+        List<NodeName> nodes = Stream.of(instance.home(), instance.backup()).distinct().toList();
+        HostAnswers<Facts> answers =
+                hosts.ask(CHECK, nodes, new Request(instance.name(), leaseMillis));
+        return nodes.stream()
+                .flatMap(
+                        node ->
+                                answers
+                                        .of(node)
+                                        .map(Facts::checks)
+                                        .orElseGet(() -> List.of(silent(node)))
+                                        .stream())
                 .toList();
     }
 
-    private List<PublishCheck> ask(NodeName node, Request request) {
-        return client.tryAsk(node, CHECK, request, LIMIT)
-                .map(Response::checks)
-                .orElseGet(
-                        () ->
-                                List.of(
-                                        new PublishCheck(
-                                                node.value(),
-                                                null,
-                                                null,
-                                                Phrase.of("publish.node-silent", node),
-                                                Phrase.of("publish.node-silent.next", node))));
+    private static PublishCheck silent(NodeName node) {
+        return new PublishCheck(
+                node.value(),
+                null,
+                null,
+                Phrase.of("publish.node-silent", node),
+                Phrase.of("publish.node-silent.next", node));
     }
 
-    private List<CompletableFuture<PublishCheck>> startHere(
-            InstanceConfiguration instance, Long leaseMillis) {
-        return publishers.of(instance).stream()
-                .map(
-                        publisher ->
-                                CompletableFuture.supplyAsync(
-                                        () -> run(publisher, leaseMillis), publishers.threads()))
-                .toList();
-    }
-
-    /** Each publisher limits its own time. */
-    private static List<PublishCheck> join(List<CompletableFuture<PublishCheck>> checks) {
-        return checks.stream().map(CompletableFuture::join).toList();
+    /** Runs the checks of all publishers at once. Each limits its own time. */
+    public Facts collect(InstanceConfiguration instance, Long leaseMillis) {
+        List<CompletableFuture<PublishCheck>> running =
+                publishers.of(instance).stream()
+                        .map(
+                                publisher ->
+                                        CompletableFuture.supplyAsync(
+                                                () -> run(publisher, leaseMillis),
+                                                publishers.threads()))
+                        .toList();
+        return new Facts(instance.name(), running.stream().map(CompletableFuture::join).toList());
     }
 
     private PublishCheck run(Publisher publisher, Long leaseMillis) {

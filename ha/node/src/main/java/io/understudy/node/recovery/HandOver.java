@@ -1,6 +1,7 @@
 package io.understudy.node.recovery;
 
 import io.understudy.core.recovery.Refusal;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ final class HandOver {
     private static boolean cancelsStop(Refusal refusal) {
         return refusal == Refusal.LAST_COPY_FAILED
                 || refusal == Refusal.STANDBY_BEHIND
+                || refusal == Refusal.SERVICE_KILLED
                 || refusal == Refusal.DID_NOT_SUCCEED;
     }
 }

@@ -7,6 +7,7 @@ import io.understudy.core.view.OperationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.report.PeerProblem;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,6 +137,7 @@ public final class Operations {
             boolean late =
                     refusal.get() == Refusal.DID_NOT_SUCCEED
                             || refusal.get() == Refusal.TIMED_OUT
+                            || refusal.get() == Refusal.SERVICE_KILLED
                             || refusal.get() == Refusal.STANDBY_BEHIND
                             || refusal.get() == Refusal.LAST_COPY_FAILED;
             ErrorCode code = codeOf(refusal.get());
@@ -161,6 +163,7 @@ public final class Operations {
                         case LAST_COPY_FAILED -> Phrase.of("last-copy-next", entry.instance);
                         case NO_LAST_COPY -> Phrase.of("no-last-copy-next", entry.instance);
                         case STANDBY_BEHIND -> Phrase.of("standby-behind-next");
+                        case SERVICE_KILLED -> Phrase.of("service.killed.next");
                         default -> code.next();
                     };
         }
@@ -185,7 +188,8 @@ public final class Operations {
             case ALREADY_THERE, NOTHING_TO_RECOVER -> ErrorCode.ALREADY_THERE;
             case BUSY -> ErrorCode.OPERATION_UNDER_WAY;
             case HELD -> ErrorCode.HELD;
-            case PEER_NOT_HEARD, PEER_NOT_ABLE, STANDBY_BEHIND -> ErrorCode.PEER_NOT_READY;
+            case PEER_NOT_HEARD, PEER_NOT_ABLE, STANDBY_BEHIND, SERVICE_KILLED ->
+                    ErrorCode.PEER_NOT_READY;
             case PEER_NOT_IN_SYNC, NOT_IN_SYNC, PINNED, LAST_COPY_FAILED, NO_LAST_COPY ->
                     ErrorCode.NOT_IN_SYNC;
             case HOLDER_LIVES, DID_NOT_SUCCEED, STAND_ALONE, NOBODY_SERVES, NO_COPY ->

@@ -1,7 +1,9 @@
 package io.understudy.node.service;
 
 import io.understudy.core.config.service.ServiceConfiguration;
+import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.view.ClusterView;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,5 +64,10 @@ public final class BuiltInServices {
     /** Returns the faults that the running services on this node reported last, by service. */
     Map<String, List<ReportedFault>> faults() {
         return Map.copyOf(faults);
+    }
+
+    /** Returns whether the site has installed a service itself. */
+    public static boolean isSitesOwn(ServiceConfiguration service) {
+        return commandOf(service).isEmpty() && service.kind() != ServiceKind.USERS;
     }
 }

@@ -4,26 +4,39 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.host.process.LeaseGate;
 import io.understudy.os.files.DurableFile;
-import io.understudy.os.process.Command;
-import io.understudy.os.process.CommandResult;
-import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The files in /etc that make units and cron jobs depend on an instance's {@link LeaseGate}. Each
- * change can be repeated after a crash.
+ * The files in /etc that make units depend on an instance's {@link LeaseGate}. Each change can be
+ * repeated after a crash.
  */
 record GateFiles(LeaseGate gate) {
 
     private static final Path UNITS = Path.of("/etc/systemd/system");
     private static final Path NODE_UNIT = UNITS.resolve("understudy-node.service.d");
-    private static final Path DIVERSIONS = Path.of("/var/lib/dpkg/diversions");
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final String WANTS = "Wants=";
+
+    /**
+     * systemd tests no condition before an automatic restart, so a command tests the gate too. It
+     * also removes the mark of the last stop.
+     */
+    private static final String START =
+            "[Service]\nExecCondition=+/bin/sh -c 'test -d %1$s && rm -f \"%1$s/stopped-$$0\"' %%n\n";
+
+    /** Only a stop that somebody has asked for has a job. */
+    private static final String STOP =
+            "ExecStopPost=-+/bin/sh -c 'test -d %1$s && systemctl list-jobs --no-legend \"$$0\""
+                    + " | grep -qE \" (stop|restart) \" && touch \"%1$s/stopped-$$0\"; true' %%n\n";
 
     private static final String ROLLBACK =
             """
@@ -43,17 +56,49 @@ record GateFiles(LeaseGate gate) {
     }
 
     /**
-     * Returns whether systemd has to read its files again.
+     * Gates a service. Returns whether systemd has to read its files again.
      *
-     * @param configured the unit itself, or its timer
+     * @param configured the names by which the instance has it: its own, or those of jobs
+     * @param triggers the units that start it, which systemd then starts with it
      */
-    boolean addUnit(String unit, String configured) throws IOException {
+    boolean addService(String unit, List<String> configured, Collection<String> triggers)
+            throws IOException {
+        String wants =
+                triggers.stream().map(one -> WANTS + one + "\n").collect(Collectors.joining());
+        String commands = START + (configured.contains(unit) ? STOP : "");
         return write(
-                dropIn(unit),
-                "# Understudy runs this unit only on the active node.\n# Protected: "
-                        + configured
-                        + "\n[Unit]\n"
-                        + condition());
+                dropIn(unit), header(configured) + wants + commands.formatted(gate.directory()));
+    }
+
+    /** Gates a socket or path unit. Returns whether systemd has to read its files again. */
+    boolean addTrigger(String unit) throws IOException {
+        return write(dropIn(unit), header(List.of(unit)));
+    }
+
+    private String header(List<String> configured) {
+        return "# Understudy runs this unit only on the active node.\n"
+                + configured.stream()
+                        .map(name -> "# Protected: " + name + "\n")
+                        .collect(Collectors.joining())
+                + "[Unit]\n"
+                + condition();
+    }
+
+    /** Returns the triggers with which a service was gated. */
+    List<String> triggers(String unit) throws IOException {
+        return Files.exists(dropIn(unit))
+                ? Files.readAllLines(dropIn(unit)).stream()
+                        .filter(line -> line.startsWith(WANTS))
+                        .map(line -> line.substring(WANTS.length()))
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * Returns whether the unit's last run was ended by a stop or restart that somebody asked for.
+     */
+    boolean wasStoppedOnRequest(String unit) {
+        return Files.exists(gate.directory().resolve("stopped-" + unit));
     }
 
     /**
@@ -64,16 +109,11 @@ record GateFiles(LeaseGate gate) {
                 || new String(Files.readAllBytes(dropIn(unit)), UTF_8).contains(condition());
     }
 
-    /** Returns false if the unit belongs to another instance by now. */
-    boolean removeUnit(String unit) throws IOException {
-        Path file = dropIn(unit);
-        if (!owns(unit)) {
-            return false;
+    /** Leaves a unit alone that belongs to another instance by now. */
+    void removeUnit(String unit) throws IOException {
+        if (owns(unit) && Files.deleteIfExists(dropIn(unit))) {
+            DurableFile.syncDirectory(dropIn(unit).getParent());
         }
-        if (Files.deleteIfExists(file)) {
-            DurableFile.syncDirectory(file.getParent());
-        }
-        return true;
     }
 
     private String condition() {
@@ -84,85 +124,19 @@ record GateFiles(LeaseGate gate) {
         return UNITS.resolve(unit + ".d").resolve("understudy-gate.conf");
     }
 
-    /** Returns where the content of a protected cron file is. Cron ignores such a name. */
-    static Path kept(Path job) {
-        return job.resolveSibling("." + job.getFileName() + ".understudy");
-    }
-
-    private Path inGate(Path job) {
-        return gate.directory().resolve(job.getParent().getFileName() + "-" + job.getFileName());
-    }
-
-    private static boolean linksInto(Path job, Path directory) throws IOException {
-        return Files.isSymbolicLink(job) && Files.readSymbolicLink(job).startsWith(directory);
-    }
-
-    /** Also takes the file that an editor or a package has put in the place of the link. */
-    void addCron(Path job) throws IOException {
-        if (linksInto(job, gate.directory()) || (!Files.exists(job) && !Files.exists(kept(job)))) {
-            return;
-        }
-        if (linksInto(job, LeaseGate.ROOT) && (Files.exists(job) || !gate.populated())) {
-            // Another instance has it.
-            return;
-        }
-        divert(job, "--add");
-        if (linksInto(job, LeaseGate.ROOT)) {
-            Files.delete(job);
-        } else if (Files.exists(job)) {
-            DurableFile.rename(job, kept(job));
-        }
-        Files.createSymbolicLink(job, inGate(job));
-        DurableFile.syncDirectory(job.getParent());
-    }
-
-    /** Completes the link to a cron file, in the open gate. */
-    void enableCron(Path job) throws IOException {
-        if (!Files.isSymbolicLink(inGate(job))) {
-            Files.createSymbolicLink(inGate(job), kept(job));
-            LeaseGate.notifyCron();
-        }
-    }
-
-    void removeCron(Path job) throws IOException {
-        boolean own = linksInto(job, gate.directory());
-        if (own || !linksInto(job, LeaseGate.ROOT)) {
-            divert(job, "--remove");
-            if (own) {
-                Files.delete(job);
-            }
-            if (Files.exists(kept(job)) && !Files.exists(job)) {
-                DurableFile.rename(kept(job), job);
-            }
-        }
-    }
-
-    private static void divert(Path job, String action) throws IOException {
-        if (Files.exists(DIVERSIONS)) {
-            CommandResult result =
-                    Command.of(
-                                    "dpkg-divert",
-                                    "--local",
-                                    "--no-rename",
-                                    "--divert",
-                                    kept(job).toString(),
-                                    action,
-                                    job.toString())
-                            .run(LIMIT);
-            if (!result.succeeded()) {
-                throw new PhrasedIOException(
-                        "storage.command-failed", "dpkg-divert", result.lastLine());
-            }
-        }
+    /** Returns whether the file has changed. */
+    static boolean write(Path file, String text) throws IOException {
+        return write(file, text.getBytes(UTF_8), DurableFile.READABLE);
     }
 
     /** Returns whether the file has changed. Several instances write the same ones. */
-    static synchronized boolean write(Path file, String text) throws IOException {
-        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), text.getBytes(UTF_8))) {
+    static synchronized boolean write(Path file, byte[] content, Set<PosixFilePermission> mode)
+            throws IOException {
+        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
             return false;
         }
         DurableFile.makeDirectories(file.getParent());
-        DurableFile.replace(file, text.getBytes(UTF_8), DurableFile.READABLE);
+        DurableFile.replace(file, content, mode);
         return true;
     }
 }

@@ -11,11 +11,13 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
 import io.understudy.host.file.AccountDatabase;
+import io.understudy.host.process.LeaseGate;
 import io.understudy.node.container.ContainerInspector;
 import io.understudy.node.container.ContainerSurvey;
 import io.understudy.os.process.Account;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -36,20 +38,9 @@ public record HostChecks(Children children, Path data) {
      * What could not run here.
      *
      * @param field where in the group file: the instance, a dot, and what of it
-     * @param sentence cause, object, next step, in English
-     * @param told the same for every language
+     * @param why cause, object and next step
      */
-    public record Lack(String field, String sentence, Phrase told) {
-
-        Lack(String field, Phrase told) {
-            this(field, told.toString(), told);
-        }
-
-        /** Returns the sentence in as many languages as this version can tell it. */
-        public Phrase words() {
-            return told.known() ? told : Phrase.plain(sentence);
-        }
-    }
+    public record Lack(String field, Phrase why) {}
 
     /** Returns what is lacking, in the order of the services; blocks some seconds at most each. */
     public List<Lack> lacks(InstanceConfiguration instance) {
@@ -57,6 +48,7 @@ public record HostChecks(Children children, Path data) {
         for (ServiceConfiguration service : instance.services()) {
             String field = instance.name() + ".services[" + service.name() + "]";
             try {
+                unguardedContainer(service).ifPresent(why -> all.add(new Lack(field, why)));
                 check(instance, service).forEach(why -> all.add(new Lack(field, why)));
             } catch (IOException e) {
                 all.add(new Lack(field, Phrase.cause(e)));
@@ -154,20 +146,27 @@ public record HostChecks(Children children, Path data) {
     public List<Phrase> missingJobs(InstanceConfiguration instance)
             throws IOException, InterruptedException {
         List<Phrase> all = new ArrayList<>();
-        for (String name : instance.timerJobs()) {
-            SystemdUnit timer = show(name);
-            SystemdUnit service = show(timer.timerService());
-            timer.unfit()
+        for (String name : instance.unitJobs()) {
+            SystemdUnit job = show(name);
+            SystemdUnit service = show(job.triggered());
+            job.unfit()
                     .or(() -> missing(instance, service))
                     .or(
                             () ->
                                     Optional.of(Phrase.of("jobs.timer-off", name))
-                                            .filter(any -> !timer.serves()))
+                                            .filter(
+                                                    any ->
+                                                            name.endsWith(".timer")
+                                                                    && !job.serves()))
                     .ifPresent(all::add);
         }
-        instance.cronJobs().stream()
-                .filter(job -> !Files.exists(UnitGate.cronContent(job)))
-                .forEach(job -> all.add(Phrase.of("jobs.no-file", job)));
+        for (String job : instance.cronJobs()) {
+            if (!Files.exists(CronGate.content(job))) {
+                all.add(Phrase.of("jobs.no-file", job));
+            } else if (CronGate.lines(job).stream().anyMatch(line -> line.startsWith("@reboot"))) {
+                all.add(Phrase.of("jobs.at-reboot", job));
+            }
+        }
         return all;
     }
 
@@ -221,41 +220,22 @@ public record HostChecks(Children children, Path data) {
         return all;
     }
 
-    /** A service that starts a container which the guard cannot stop. */
-    public record UnguardedContainer(String instance, String service, String engine) {}
-
-    /** Returns the services of the active node whose containers would outlive the lease. */
-    List<UnguardedContainer> unguardedContainers(InstanceConfiguration instance) {
-        String name = instance.name().value();
-        List<UnguardedContainer> found = new ArrayList<>();
-        for (ServiceConfiguration service : instance.running(RunsOn.ACTIVE).services()) {
-            containerEngine(service)
-                    .ifPresent(
-                            engine ->
-                                    found.add(
-                                            new UnguardedContainer(name, service.name(), engine)));
-        }
-        return found;
-    }
-
-    private Optional<String> containerEngine(ServiceConfiguration service) {
-        return switch (service.kind()) {
-            case PROCESS -> ContainerCommands.engine(String.join(" ", service.start()));
-            case SYSTEMD -> ContainerCommands.engine(startCommands(service.runBy().orElseThrow()));
-            case OCF -> ContainerCommands.engineOfAgent(service.runBy().orElseThrow());
-            case PROBE, USERS, CONTAINER -> Optional.empty();
-        };
-    }
-
-    private String startCommands(String unit) {
-        try {
-            return new Systemctl(children, data).startCommands(unit, LIMIT);
-        } catch (IOException reportedAsALack) {
-            return "";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "";
-        }
+    /** Says so if a service of the active node starts a container that would outlive the lease. */
+    public Optional<Phrase> unguardedContainer(ServiceConfiguration service)
+            throws IOException, InterruptedException {
+        Optional<String> engine =
+                switch (service.kind()) {
+                    case PROCESS -> ContainerCommands.engine(String.join(" ", service.start()));
+                    case SYSTEMD ->
+                            LeaseGate.systemdRuns()
+                                    ? ContainerCommands.engine(
+                                            show(service.runBy().orElseThrow()).commandLines())
+                                    : Optional.empty();
+                    case OCF -> ContainerCommands.engineOfAgent(service.runBy().orElseThrow());
+                    case PROBE, USERS, CONTAINER -> Optional.empty();
+                };
+        return engine.filter(any -> service.runs() == RunsOn.ACTIVE)
+                .map(name -> Phrase.of("container.unguarded", service.name(), name));
     }
 
     /** A directory within the data directory is created at its first use. */

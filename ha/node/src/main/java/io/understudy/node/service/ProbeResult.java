@@ -22,6 +22,8 @@ public record ProbeResult(Outcome outcome, Phrase problem) {
         NOT_READY,
         /** It says that it cannot work, for a reason that a restart does not remove. */
         BLOCKED,
+        /** An operator or a package update has stopped it, without asking this node. */
+        STOPPED,
         /** It does not work. */
         BAD
     }

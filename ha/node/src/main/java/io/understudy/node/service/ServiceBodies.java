@@ -8,6 +8,7 @@ import io.understudy.core.timing.Timers;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.storage.replica.DatabaseAccess;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -55,7 +56,7 @@ public final class ServiceBodies {
         this.commands = commands;
         this.state = commands.state();
         this.systemctl = new Systemctl(commands.children(), data);
-        this.gate = new UnitGate(instance, commands.children(), data);
+        this.gate = new UnitGate(instance, node, commands.children(), data);
         this.jdbc = jdbc;
         this.presence = new PresenceCalls(data);
     }

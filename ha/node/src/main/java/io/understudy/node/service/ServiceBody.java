@@ -2,6 +2,7 @@ package io.understudy.node.service;
 
 import io.understudy.core.lease.Epoch;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +53,21 @@ interface ServiceBody {
         return ProbeResult.GOOD;
     }
 
+    /** As {@link #look}, without any shortcut: its probe has just failed. */
+    default ProbeResult lookClosely(Duration limit) throws InterruptedException {
+        return ProbeResult.GOOD;
+    }
+
+    /** Returns the time that it claims for an orderly stop; zero leaves that to the group. */
+    default Duration stopLimit() {
+        return Duration.ZERO;
+    }
+
+    /** Says so if its last stop ended in a kill, because its own time was over. */
+    default Optional<Phrase> killedAtStop() {
+        return Optional.empty();
+    }
+
     /**
      * Ends it, asked first if {@code limit} is not zero, then by force.
      *
@@ -69,6 +85,11 @@ interface ServiceBody {
 
     /** Returns the processes it consists of, the main one first; none if unknown. */
     List<Long> processes();
+
+    /** Returns the process that status shows. */
+    default Optional<Long> mainProcess() {
+        return processes().stream().findFirst();
+    }
 
     /** What something else counts for it, which need not be counted process by process. */
     default Optional<Counted> counted() {

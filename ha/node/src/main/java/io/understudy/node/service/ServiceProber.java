@@ -9,6 +9,7 @@ import io.understudy.core.config.service.Probe;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -45,6 +46,9 @@ public final class ServiceProber {
         if (probe instanceof Probe.Tcp tcp) {
             return tcp(tcp.host(), tcp.port(), limit);
         }
+        if (probe instanceof Probe.Exchange exchange) {
+            return exchange(exchange, exchange.target().host(), limit);
+        }
         if (probe instanceof Probe.Http http) {
             return http(http, Optional.empty(), limit);
         }
@@ -55,21 +59,34 @@ public final class ServiceProber {
     }
 
     /**
-     * Returns whether a TCP or HTTP probe succeeds at another address. The request keeps its host
-     * name.
+     * Returns whether a network probe succeeds at another address. The request keeps its host name.
      */
     public static boolean answersAt(Probe probe, String address, Duration limit) {
+        if (probe instanceof Probe.Exchange exchange) {
+            return exchange(exchange, address, limit).good();
+        }
         return probe instanceof Probe.Tcp tcp
                 ? tcp(address, tcp.port(), limit).good()
                 : probe instanceof Probe.Http http
                         && http(http, Optional.of(address), limit).good();
     }
 
-    /** Returns why a TCP, HTTP or command probe fails for a service that is not protected yet. */
+    /** Returns why a network or command probe fails for a service that is not protected yet. */
     public static Optional<Phrase> failure(Probe probe, Duration limit)
             throws InterruptedException {
         ProbeResult result = ask(probe, (command, most) -> Command.of(command).run(most), limit);
         return result.good() ? Optional.empty() : Optional.of(result.problem());
+    }
+
+    private static ProbeResult exchange(Probe.Exchange probe, String host, Duration limit) {
+        try {
+            return ExchangeProber.ask(
+                    probe,
+                    new InetSocketAddress(NAMES.find(host, limit), probe.target().port()),
+                    limit);
+        } catch (IOException e) {
+            return ProbeResult.bad(Phrase.of("heard.probe-silent", host, Trouble.describe(e)));
+        }
     }
 
     private static ProbeResult tcp(String host, int port, Duration limit) {
@@ -151,7 +168,7 @@ public final class ServiceProber {
         return false;
     }
 
-    private static void limitRead(Socket socket, long deadline) throws IOException {
+    static void limitRead(Socket socket, long deadline) throws IOException {
         long left = (deadline - System.nanoTime()) / 1_000_000;
         if (left <= 0) {
             throw new SocketTimeoutException("no complete answer in time");
@@ -201,7 +218,7 @@ public final class ServiceProber {
         }
     }
 
-    private static int millis(Duration limit) {
+    static int millis(Duration limit) {
         return (int) Math.max(1, limit.toMillis());
     }
 }

@@ -11,6 +11,7 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.host.process.StopMode;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -44,6 +46,8 @@ public final class ServiceRunner implements AutoCloseable {
     private final LongSupplier nanos;
     private final Consumer<ServiceFacts> changes;
     private final Object lock = new Object();
+
+    private final List<Phrase> killed = new CopyOnWriteArrayList<>();
 
     private boolean wanted;
     private boolean frozen;
@@ -164,6 +168,7 @@ public final class ServiceRunner implements AutoCloseable {
             already = !stopping.isDone();
             if (!already) {
                 stopping = new CompletableFuture<>();
+                killed.clear();
             }
             wanted = false;
             frozen = false;
@@ -257,6 +262,46 @@ public final class ServiceRunner implements AutoCloseable {
                                         && one.isCritical()
                                         && one.versions().kind().isStarted()
                                         && one.condition() == ServiceCondition.RUNNING);
+    }
+
+    /** Returns the time that the working units claim for an orderly stop, in all. */
+    public Duration ownStopLimits() {
+        return services.all().stream()
+                .map(SupervisedService::ownStopLimit)
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Returns how long systemd has taken for the last start of each unit, in all. */
+    public Duration unitStartTime() {
+        synchronized (lock) {
+            return services.present().stream()
+                    .map(one -> one.unitStartTime(nanos.getAsLong()))
+                    .reduce(Duration.ZERO, Duration::plus);
+        }
+    }
+
+    void killed(Phrase why) {
+        killed.add(why);
+    }
+
+    /** Names the working units that the last {@link #stopAll} had to kill. */
+    public Optional<Phrase> killedAtStop() {
+        return Phrase.list(List.copyOf(killed));
+    }
+
+    /**
+     * Returns the services that are not critical, and that somebody keeps stopped through systemd.
+     */
+    public List<String> stoppedOutside(Duration least) {
+        synchronized (lock) {
+            return services.present().stream()
+                    .filter(
+                            one ->
+                                    !one.isCritical()
+                                            && one.isStoppedOutside(nanos.getAsLong(), least))
+                    .map(SupervisedService::name)
+                    .toList();
+        }
     }
 
     /** Returns what is known of each service, in order. */
@@ -369,7 +414,10 @@ public final class ServiceRunner implements AutoCloseable {
         }
         boolean room = !services.makesRoom();
         Set<String> waiting = new HashSet<>();
+        boolean excused =
+                services.present().stream().anyMatch(one -> one.excusesOthers(nanos.getAsLong()));
         for (SupervisedService service : services.present()) {
+            service.excuse(excused);
             ServiceCondition before = service.condition();
             boolean mayStart =
                     room && services.after(service).stream().noneMatch(waiting::contains);

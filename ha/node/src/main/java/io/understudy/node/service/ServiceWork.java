@@ -6,6 +6,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.load.HostLoad;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +96,7 @@ record ServiceWork(
         try {
             commands.rotateLog(configuration);
             ProbeResult own = service.body().look(asOf, limit);
-            if (!own.good()) {
+            if (!own.good() || service.hasJustAnswered(nanos.getAsLong())) {
                 return own;
             }
             ProbeResult configured =
@@ -106,8 +107,13 @@ record ServiceWork(
                                     (command, most) ->
                                             commands.probe(configuration, command, asOf, most),
                                     limit);
-            // The first result may carry a warning.
-            return configured.good() ? own : configured;
+            if (configured.good()) {
+                service.answered(nanos.getAsLong());
+                // The first result may carry a warning.
+                return own;
+            }
+            ProbeResult cause = service.body().lookClosely(limit);
+            return cause.good() ? configured : cause;
         } catch (RuntimeException e) {
             return ProbeResult.bad(Phrase.of("heard.probe-not-run", e));
         }
@@ -147,14 +153,16 @@ record ServiceWork(
      * Ends all in reverse order.
      *
      * @param done fails with the first that could not be ended, after all others were
-     * @param limit for all together; zero: by force
+     * @param limit for all together that have none of their own; zero: by force
      */
     void endAll(List<SupervisedService> services, CompletableFuture<Void> done, Duration limit) {
-        long deadline = nanos.getAsLong() + limit.toNanos();
+        Duration left = limit;
         Optional<Exception> first = Optional.empty();
         for (int i = services.size() - 1; i >= 0; i--) {
+            Duration own = limit.isZero() ? Duration.ZERO : services.get(i).ownStopLimit();
+            long began = nanos.getAsLong();
             try {
-                end(services.get(i), deadline);
+                end(services.get(i), own.compareTo(left) > 0 ? own : left);
             } catch (IOException | RuntimeException e) {
                 first = first.isPresent() ? first : Optional.of(e);
             } catch (InterruptedException e) {
@@ -162,15 +170,19 @@ record ServiceWork(
                 done.completeExceptionally(e);
                 return;
             }
+            if (own.isZero()) {
+                left = Duration.ofNanos(Math.max(0, left.toNanos() - (nanos.getAsLong() - began)));
+            }
         }
         first.ifPresentOrElse(done::completeExceptionally, () -> done.complete(null));
     }
 
-    private void end(SupervisedService service, long deadline)
+    private void end(SupervisedService service, Duration limit)
             throws IOException, InterruptedException {
-        Duration left = Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
+        boolean working = !service.ownStopLimit().isZero();
         try {
-            service.body().stop(runner.epochNow(), left);
+            service.body().stop(runner.epochNow(), limit);
+            service.body().killedAtStop().filter(any -> working).ifPresent(runner::killed);
             runner.changed(service, SupervisedService::stopped);
         } catch (IOException e) {
             runner.changed(service, s -> s.notStopped(Phrase.cause(e)));
@@ -198,7 +210,9 @@ record ServiceWork(
         Runnable end =
                 () -> {
                     try {
-                        service.body().stop(runner.epochNow(), limit);
+                        Duration own = service.ownStopLimit();
+                        service.body()
+                                .stop(runner.epochNow(), own.compareTo(limit) > 0 ? own : limit);
                         settle.accept(ended);
                         done.complete(null);
                     } catch (IOException | RuntimeException e) {

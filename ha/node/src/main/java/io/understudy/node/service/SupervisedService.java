@@ -11,6 +11,7 @@ import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.load.HostLoad;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -39,9 +40,21 @@ final class SupervisedService {
     /** A failure that was so long ago was not of late. */
     private static final Duration STEADY = Duration.ofMinutes(5);
 
+    /** For so long, a stopped service that is not critical excuses the probes of the others. */
+    private static final Duration EXCUSE = Duration.ofMinutes(10);
+
     private final ServiceVersions versions;
 
-    private ServiceCondition condition = ServiceCondition.STOPPED;
+    /** Whether it was stopped behind this node's back, and is watched until it runs again. */
+    private volatile boolean stoppedOutside;
+
+    /** Whether another service is stopped so, without which this one may fail its probe. */
+    private boolean excused;
+
+    private volatile long answeredAt;
+    private long launchBegan;
+
+    private volatile ServiceCondition condition = ServiceCondition.STOPPED;
     private boolean idle;
     private Optional<Phrase> problem = Optional.empty();
     private boolean busy;
@@ -166,7 +179,7 @@ final class SupervisedService {
                 isCritical(),
                 stays ? ServiceCondition.DOWN : condition,
                 restarts,
-                stopped ? Optional.empty() : body().processes().stream().findFirst(),
+                stopped ? Optional.empty() : body().mainProcess(),
                 onTrial && isCritical() && condition != ServiceCondition.RUNNING
                         ? problem.map(why -> Phrase.of("heard.new-settings", why))
                         : problem,
@@ -194,7 +207,7 @@ final class SupervisedService {
         }
         Step step =
                 switch (condition) {
-                    case STOPPED -> mayStart && !idle ? Step.LAUNCH : Step.NOTHING;
+                    case STOPPED -> whileStopped(now, mayStart);
                     case STARTING -> whileStarting(now);
                     case RUNNING -> whileRunning(now);
                     case DOWN -> whileDown(now);
@@ -214,6 +227,7 @@ final class SupervisedService {
         }
         if (step == Step.LAUNCH) {
             launching = new CompletableFuture<>();
+            launchBegan = now;
             versions.begun();
         }
         if (step == Step.LAUNCH && condition == ServiceCondition.STOPPED) {
@@ -231,6 +245,10 @@ final class SupervisedService {
     void launched(long now) {
         busy = false;
         launched = now;
+        if (versions.kind() == ServiceKind.SYSTEMD && condition == ServiceCondition.STARTING) {
+            // The unit's own limit has applied so far.
+            since = now;
+        }
         nextProbe = now;
         lastProbe = ProbeResult.Outcome.NOT_READY;
     }
@@ -272,9 +290,14 @@ final class SupervisedService {
         if (probeFrozen) {
             return;
         }
-        boolean starting = condition != ServiceCondition.RUNNING;
         long usual = ProbePace.whileRunning(now, versions.intervalNanos());
-        nextProbe = starting ? ProbePace.whileStarting(now, launched) : usual;
+        followOperator(result, now);
+        if (stoppedOutside) {
+            nextProbe = usual;
+            return;
+        }
+        boolean starting = condition != ServiceCondition.RUNNING;
+        nextProbe = starting && !excused ? ProbePace.whileStarting(now, launched) : usual;
         lastProbe = result.outcome();
         if (lastProbe == ProbeResult.Outcome.BAD) {
             failedProbe = now;
@@ -317,6 +340,66 @@ final class SupervisedService {
         }
     }
 
+    /** A stop that somebody asked systemd for is no failure, and their start is a start. */
+    private void followOperator(ProbeResult result, long now) {
+        boolean stopped = result.outcome() == ProbeResult.Outcome.STOPPED;
+        if (stopped != stoppedOutside) {
+            stoppedOutside = stopped;
+            idle = stopped;
+            condition = stopped ? ServiceCondition.STOPPED : ServiceCondition.STARTING;
+            since = now;
+            launched = now;
+            restarts = 0;
+            problem = Optional.empty();
+        }
+        if (stopped) {
+            complain(result.problem());
+        }
+    }
+
+    /** Returns whether somebody has kept it stopped through systemd for at least this long. */
+    boolean isStoppedOutside(long now, Duration least) {
+        return stoppedOutside && now - since >= least.toNanos();
+    }
+
+    /** Returns whether the others may fail their probes because this one was stopped. */
+    boolean excusesOthers(long now) {
+        return stoppedOutside && (isCritical() || !isStoppedOutside(now, EXCUSE));
+    }
+
+    void excuse(boolean othersAreStopped) {
+        excused = othersAreStopped;
+    }
+
+    /** Its configured probe has passed. Any thread. */
+    void answered(long now) {
+        answeredAt = now;
+    }
+
+    /** Returns whether its probe can wait, because each one is a line in its log. Any thread. */
+    boolean hasJustAnswered(long now) {
+        return condition == ServiceCondition.RUNNING
+                && versions.kind() == ServiceKind.SYSTEMD
+                && configuration().interval().isEmpty()
+                && now - answeredAt < Probe.UNIT_INTERVAL.toNanos();
+    }
+
+    /** Returns the time that it claims for a stop; zero if it has failed. Any thread. */
+    Duration ownStopLimit() {
+        return condition == ServiceCondition.RUNNING || stoppedOutside
+                ? body().stopLimit()
+                : Duration.ZERO;
+    }
+
+    /** Returns how long systemd has taken to start it, which the group's limit does not include. */
+    Duration unitStartTime(long now) {
+        boolean launches = busy && !launching.isDone();
+        return versions.kind() == ServiceKind.SYSTEMD
+                        && (launches || condition != ServiceCondition.STOPPED)
+                ? Duration.ofNanos(Math.max(0, (launches ? now : launched) - launchBegan))
+                : Duration.ZERO;
+    }
+
     /** A worker could not be had; asked again at the next tick. */
     void postponed() {
         busy = false;
@@ -324,6 +407,7 @@ final class SupervisedService {
     }
 
     void stopped() {
+        stoppedOutside = false;
         tolerated = false;
         onTrial = false;
         busy = false;
@@ -390,6 +474,11 @@ final class SupervisedService {
 
     /** It may be started though its mode is manual, or it was stopped by hand. */
     void startByHand() {
+        if (stoppedOutside && probing) {
+            ticket++;
+            busy = false;
+        }
+        stoppedOutside = false;
         startRequested = true;
         idle = false;
         problem = Optional.empty();
@@ -422,9 +511,19 @@ final class SupervisedService {
         return condition == ServiceCondition.STARTING && !busy ? Math.max(0, nextProbe - now) : 0;
     }
 
+    private Step whileStopped(long now, boolean mayStart) {
+        if (stoppedOutside) {
+            return probeIfDue(now);
+        }
+        return mayStart && !idle ? Step.LAUNCH : Step.NOTHING;
+    }
+
     private Step whileStarting(long now) {
         if (processEnded()) {
             return ended(now, now);
+        }
+        if (excused) {
+            since = now;
         }
         Duration limit = versions.timers().startLimit();
         if (now - since > limit.toNanos()) {
@@ -465,6 +564,11 @@ final class SupervisedService {
     }
 
     private Step whileDown(long now) {
+        if (excused && !processEnded()) {
+            since = now;
+            nextAttempt = now + spacing();
+            return probeIfDue(now);
+        }
         if (processEnded() && launched != 0) {
             // Says more than the probe of what is no longer there.
             complain(ending());

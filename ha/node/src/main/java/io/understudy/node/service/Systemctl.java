@@ -6,16 +6,19 @@ import io.understudy.os.process.CommandResult;
 import io.understudy.os.process.SystemdUnitName;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Speaks to systemd through its command, without a shell; every call has a limit. */
 public final class Systemctl {
@@ -57,6 +60,19 @@ public final class Systemctl {
         return run("systemctl " + String.join(" ", arguments), command, limit);
     }
 
+    /** As {@link #run}, but a failure is an exception. */
+    void require(String verb, Collection<String> arguments, Duration limit)
+            throws IOException, InterruptedException {
+        List<String> command = Stream.concat(Stream.of(verb), arguments.stream()).toList();
+        CommandResult result = run(command, limit);
+        if (!result.succeeded()) {
+            String name = "systemctl " + String.join(" ", command);
+            throw result.timedOut()
+                    ? new PhrasedIOException("storage.command-late", name)
+                    : new PhrasedIOException("storage.command-failed", name, result.lastLine());
+        }
+    }
+
     private CommandResult run(String name, List<String> command, Duration limit)
             throws IOException, InterruptedException {
         return children.run(
@@ -82,16 +98,30 @@ public final class Systemctl {
         }
     }
 
-    /** Returns the unit's start commands, one a line, among other details. */
-    String startCommands(String unit, Duration limit) throws IOException, InterruptedException {
-        return run(List.of("show", "--property=ExecStart", unit), limit)
+    /** Returns the active units that match a pattern. */
+    public List<String> active(String pattern, Duration limit)
+            throws IOException, InterruptedException {
+        return run(
+                        List.of(
+                                "list-units",
+                                "--state=active",
+                                "--plain",
+                                "--no-legend",
+                                "--full",
+                                pattern),
+                        limit)
                 .output()
-                .replace("argv[]=", "");
+                .lines()
+                .map(line -> line.strip().split(" ", 2)[0])
+                .filter(name -> name.endsWith(".service"))
+                .toList();
     }
 
     public SystemdUnit show(String unit, Duration limit) throws IOException, InterruptedException {
+        // A template has properties only as an instance.
+        String shown = unit.replace("@.service", "@understudy.service");
         CommandResult result =
-                run(List.of("show", "--property=" + SystemdUnit.PROPERTIES, unit), limit);
+                run(List.of("show", "--property=" + SystemdUnit.PROPERTIES, shown), limit);
         if (!result.succeeded()) {
             throw new PhrasedIOException(
                     result.timedOut()

@@ -2,10 +2,14 @@ package io.understudy.node.service;
 
 import io.understudy.host.process.ControlGroup;
 import io.understudy.text.Phrase;
+
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,10 +25,21 @@ public record SystemdUnit(String name, Map<String, String> properties) {
      */
     static final String PROPERTIES =
             "LoadState,ActiveState,SubState,UnitFileState,Result,NRestarts,MainPID,ControlGroup,"
-                    + "Slice,MemoryCurrent,CPUUsageNSec,Restart,DropInPaths,TriggeredBy,"
-                    + "ConsistsOf,Wants,Type,WatchdogUSec,Unit,Job,RestartForceExitStatus,RuntimeMaxUSec,"
+                    + "Slice,Restart,DropInPaths,TriggeredBy,"
+                    + "ConsistsOf,Wants,Type,WatchdogUSec,Job,RestartForceExitStatus,RuntimeMaxUSec,"
                     + "Id,FragmentPath,ExecStart,User,Group,DynamicUser,RootDirectory,RootImage,"
-                    + "StateDirectory,ConfigurationDirectory,EnvironmentFiles,ReadWritePaths";
+                    + "StateDirectory,ConfigurationDirectory,EnvironmentFiles,ReadWritePaths,"
+                    + "CacheDirectory,WorkingDirectory,Environment,BindPaths,TimeoutStartUSec,TimeoutStopUSec,"
+                    + "InvocationID,Triggers,Accept,BindsTo,PartOf";
+
+    /** The longest wait for a unit that sets no limit, or a longer one. */
+    private static final Duration LONGEST_LIMIT = Duration.ofHours(1);
+
+    /** One term of a time span, as in {@code 1min 30s}. */
+    private static final Pattern SPAN = Pattern.compile("([0-9.]+)(us|ms|s|min)");
+
+    private static final Map<String, Double> MILLIS =
+            Map.of("us", 0.001, "ms", 1.0, "s", 1_000.0, "min", 60_000.0);
 
     /** A unit that reads its settings again serves meanwhile. */
     private static final Set<String> SERVING = Set.of("active", "reloading", "refreshing");
@@ -81,9 +96,44 @@ public record SystemdUnit(String name, Map<String, String> properties) {
         return !Set.of("", "infinity").contains(get("RuntimeMaxUSec"));
     }
 
-    /** Returns the service that this timer starts. */
-    public String timerService() {
-        return get("Unit").isEmpty() ? name.replaceFirst("timer$", "service") : get("Unit");
+    /** Returns whether it runs now or starts at boot. */
+    public boolean isWanted() {
+        return serves() || get("UnitFileState").startsWith("enabled");
+    }
+
+    /** Returns how long systemd lets it start. */
+    public Duration startLimit() {
+        return limit("TimeoutStartUSec");
+    }
+
+    /** Returns how long systemd lets it stop. */
+    public Duration stopLimit() {
+        return limit("TimeoutStopUSec");
+    }
+
+    private Duration limit(String property) {
+        double millis = 0;
+        for (String term : list(property)) {
+            Matcher span = SPAN.matcher(term);
+            if (!span.matches()) {
+                return LONGEST_LIMIT;
+            }
+            millis += Double.parseDouble(span.group(1)) * MILLIS.get(span.group(2));
+        }
+        return Duration.ofMillis((long) millis);
+    }
+
+    /** Returns the service that this timer, socket or path unit starts; it may be a template. */
+    public String triggered() {
+        String stem = name.substring(0, name.lastIndexOf('.'));
+        return get("Accept").equals("yes")
+                ? stem + "@.service"
+                : list("Triggers").stream().findFirst().orElse(stem + ".service");
+    }
+
+    /** Returns the services with a process that a unit such as Debian's postfix only groups. */
+    public List<String> parts() {
+        return get("Type").equals("oneshot") ? services("ConsistsOf") : List.of();
     }
 
     /** Returns the programs of its start commands, unless it has a root directory of its own. */
@@ -95,6 +145,11 @@ public record SystemdUnit(String name, Map<String, String> properties) {
                                         && (get("RootDirectory") + get("RootImage")).isEmpty())
                 .map(word -> word.substring("path=".length()))
                 .toList();
+    }
+
+    /** Returns its start commands with their arguments, among other details. */
+    public String commandLines() {
+        return get("ExecStart").replace("argv[]=", "");
     }
 
     public ControlGroup controlGroup() {
@@ -111,9 +166,7 @@ public record SystemdUnit(String name, Map<String, String> properties) {
             return Optional.of(Phrase.of("unit-not-loaded", name, load));
         }
 
-        return get("Type").equals("oneshot") && !services("ConsistsOf").isEmpty()
-                ? Optional.of(hollow())
-                : Optional.empty();
+        return parts().isEmpty() ? Optional.empty() : Optional.of(hollow());
     }
 
     /** Says that it has no process of its own and what to take instead. */
@@ -147,7 +200,8 @@ public record SystemdUnit(String name, Map<String, String> properties) {
                 path.append('/').append(prefix).append(".slice");
             }
         }
-        return path + "/" + name;
+        // The instances of a template have a slice of their own.
+        return name.endsWith("@.service") ? path.toString() : path + "/" + name;
     }
 
     /** Says how it is, for people. */

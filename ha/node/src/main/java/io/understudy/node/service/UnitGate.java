@@ -2,20 +2,24 @@ package io.understudy.node.service;
 
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
+import io.understudy.core.node.NodeName;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.LeaseGate;
-import io.understudy.os.process.CommandResult;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -29,16 +33,25 @@ public final class UnitGate {
     public static final String DIRECTORY = "gates";
 
     private static final System.Logger LOG = System.getLogger(UnitGate.class.getName());
+    private static final String CRON = "cron";
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
-    /** The service that a configured unit or timer runs. */
-    private record Target(String unit, ControlGroup group) {}
+    /** Disabling a unit reloads systemd, which takes long on a busy host. */
+    private static final Duration DISABLE_LIMIT = Duration.ofSeconds(90);
+
+    /**
+     * The service that a configured unit or job runs.
+     *
+     * @param triggers the sockets, paths and timers that follow it; not a timer that is a job
+     */
+    private record Target(String unit, ControlGroup group, String user, Set<String> triggers) {}
 
     private final InstanceName instance;
     private final Children children;
     private final Systemctl systemctl;
     private final LeaseGate gate;
     private final GateFiles files;
+    private final CronGate cron;
     private final Path list;
     private final Map<String, Target> targets = new ConcurrentHashMap<>();
     private final Set<String> held = ConcurrentHashMap.newKeySet();
@@ -46,26 +59,65 @@ public final class UnitGate {
     private List<String> listed;
     private boolean reloadDue;
     private boolean registered;
+    private boolean rollbackPrepared;
+
+    /** The sockets and path units that are to be started. */
+    private final Set<String> due = new TreeSet<>();
+
+    /** Whether nothing of the instance listens or waits for a restart on this standby. */
+    private boolean quiet;
+
     private boolean released;
     private volatile boolean open;
     private volatile boolean frozen;
 
-    public UnitGate(InstanceName instance, Children children, Path data) {
+    public UnitGate(InstanceName instance, NodeName node, Children children, Path data) {
         this.instance = instance;
         this.children = children;
         this.systemctl = new Systemctl(children, data);
         this.gate = LeaseGate.of(instance);
         this.files = new GateFiles(gate);
+        this.cron = new CronGate(gate, ControlGroup.ofService(node, data, instance + "~cron~jobs"));
         this.list = data.resolve(DIRECTORY).resolve(instance.value());
     }
 
-    /** Returns the file with the content of a cron job, whether that is protected or not. */
-    public static Path cronContent(String job) {
-        Path file = Path.of(job);
-        return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                        || !Files.exists(GateFiles.kept(file))
-                ? file
-                : GateFiles.kept(file);
+    /**
+     * Returns the control groups of the units and jobs, by name, while this node serves. Does not
+     * block.
+     */
+    public Map<String, ControlGroup> groups() {
+        Map<String, ControlGroup> groups = new TreeMap<>();
+        targets.values().stream()
+                .filter(one -> holds(one.unit()))
+                .forEach(one -> groups.put(one.unit(), one.group()));
+        if (holds(CRON)) {
+            groups.put(CRON, cron.group());
+        }
+        return groups;
+    }
+
+    /** Returns the unit or job to which a control group belongs. Does not block. */
+    public Optional<String> unitIn(Path group) {
+        for (Target target : targets.values()) {
+            if (group.startsWith(target.group().directory())) {
+                return Optional.of(target.unit());
+            }
+        }
+        return Optional.of(CRON).filter(any -> group.startsWith(cron.group().directory()));
+    }
+
+    /** Returns the units that run under an account of their own, by its name. Does not block. */
+    public Map<String, String> users() {
+        Map<String, String> users = new TreeMap<>();
+        targets.values().stream()
+                .filter(one -> !one.user().isEmpty())
+                .forEach(one -> users.put(one.user(), one.unit()));
+        return users;
+    }
+
+    /** See {@link GateFiles#wasStoppedOnRequest}. Does not block. */
+    boolean wasStoppedOnRequest(String unit) {
+        return files.wasStoppedOnRequest(unit);
     }
 
     /**
@@ -88,11 +140,31 @@ public final class UnitGate {
      * Returns whether a unit that is about to start has its gate; it may have been added a moment
      * ago.
      */
-    boolean prepare(String unit) throws InterruptedException {
-        if (configured.contains(unit) && !(holds(unit) && gate.populated())) {
-            tryUpdate();
+    boolean prepare(SystemdUnit unit) throws InterruptedException {
+        String name = unit.name();
+        if (configured.contains(name)) {
+            Target known = targets.get(name);
+            if (known != null
+                    && unit.triggers().stream()
+                            .anyMatch(
+                                    one ->
+                                            !known.triggers().contains(one)
+                                                    && !configured.contains(one))) {
+                reread(name);
+            } else if (!(holds(name) && gate.populated())) {
+                tryUpdate();
+            }
         }
-        return holds(unit);
+        return holds(name);
+    }
+
+    private synchronized void reread(String name) throws InterruptedException {
+        try {
+            targets.put(name, read(name));
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "cannot read the triggers of " + name, e);
+        }
+        tryUpdate();
     }
 
     /** Adds, repairs and removes gates. It starts no process if all is in place. */
@@ -105,43 +177,95 @@ public final class UnitGate {
             createGate();
         }
         removeOthers(wanted, open);
+        Map<String, List<String>> namesByService = new LinkedHashMap<>();
         for (String name : wanted) {
-            if (name.startsWith("/")) {
-                files.addCron(Path.of(name));
-                if (open && gate.populated()) {
-                    files.enableCron(Path.of(name));
-                }
-            } else {
-                add(name);
+            if (!name.startsWith("/")) {
+                // A node that was killed may have written the file without a reload.
+                reloadDue |= !targets.containsKey(name);
+                namesByService
+                        .computeIfAbsent(target(name).unit(), any -> new ArrayList<>())
+                        .add(name);
             }
         }
-        reloadDue |= !wanted.isEmpty() && LeaseGate.systemdRuns() && GateFiles.prepareRollback();
+        for (List<String> names : namesByService.values()) {
+            add(names);
+        }
+        if (!rollbackPrepared && !wanted.isEmpty() && LeaseGate.systemdRuns()) {
+            reloadDue |= GateFiles.prepareRollback();
+            rollbackPrepared = true;
+        }
         reload();
+        for (Path job : cronJobs()) {
+            if (open && !holds(CRON)) {
+                children.hold(instance, cron.group());
+                held.add(CRON);
+            }
+            cron.add(job, open && gate.populated());
+        }
+        startDue();
     }
 
-    private void add(String name) throws IOException, InterruptedException {
-        // A node that was killed may have written the file without a reload.
-        boolean known = targets.containsKey(name);
-        Target target = target(name);
+    private List<Path> cronJobs() {
+        return configured.stream().filter(name -> name.startsWith("/")).map(Path::of).toList();
+    }
+
+    /** Drops the cron jobs whose package was purged. */
+    public synchronized void dropPurgedJobs() throws IOException {
+        for (Path job : released ? List.<Path>of() : cronJobs()) {
+            cron.dropIfPurged(job);
+        }
+    }
+
+    /** Gates one service, which the instance has by these names. */
+    private void add(List<String> names) throws IOException, InterruptedException {
+        Target target = targets.get(names.get(0));
+        Set<String> triggers = new TreeSet<>();
+        names.forEach(name -> triggers.addAll(targets.get(name).triggers()));
         boolean taking = open && !holds(target.unit());
         if (taking) {
             children.hold(instance, target.group());
             held.add(target.unit());
+            if (!names.contains(target.unit())) {
+                // Nothing else starts the triggers of a service that runs on demand.
+                due.addAll(triggers);
+            }
         }
-        reloadDue |=
-                ((taking || files.owns(target.unit())) && files.addUnit(target.unit(), name))
-                        || !known;
+        if (taking || files.owns(target.unit())) {
+            reloadDue |= files.addService(target.unit(), names, triggers);
+            for (String trigger : triggers) {
+                reloadDue |= files.addTrigger(trigger);
+            }
+        }
     }
 
     private Target target(String name) throws IOException, InterruptedException {
         if (!targets.containsKey(name)) {
-            SystemdUnit unit = systemctl.show(name, LIMIT);
-            if (name.endsWith(".timer")) {
-                unit = systemctl.show(unit.timerService(), LIMIT);
-            }
-            targets.put(name, new Target(unit.name(), unit.controlGroup()));
+            targets.put(name, read(name));
+            quiet = false;
         }
         return targets.get(name);
+    }
+
+    private Target read(String name) throws IOException, InterruptedException {
+        SystemdUnit unit = systemctl.show(name, LIMIT);
+        if (!name.endsWith(".service")) {
+            SystemdUnit service = systemctl.show(unit.triggered(), LIMIT);
+            return new Target(
+                    service.name(),
+                    service.controlGroup(),
+                    service.get("User"),
+                    name.endsWith(".timer") ? Set.of() : Set.of(name));
+        }
+        Set<String> triggers = new TreeSet<>();
+        for (String trigger : unit.triggers()) {
+            boolean isJob = trigger.endsWith(".timer") && configured.contains(trigger);
+            if (!isJob
+                    && (files.triggers(name).contains(trigger)
+                            || systemctl.show(trigger, LIMIT).isWanted())) {
+                triggers.add(trigger);
+            }
+        }
+        return new Target(name, unit.controlGroup(), unit.get("User"), triggers);
     }
 
     private void removeOthers(List<String> wanted, boolean serving)
@@ -162,27 +286,58 @@ public final class UnitGate {
 
     private void remove(String name, boolean serving) throws IOException, InterruptedException {
         if (name.startsWith("/")) {
-            files.removeCron(Path.of(name));
+            cron.remove(Path.of(name), serving);
             return;
         }
         Target target = target(name);
-        if (files.removeUnit(target.unit()) && !serving) {
-            // The other node keeps the application, so this one must not start it at boot.
-            systemctl.run(List.of("disable", "--now", name), LIMIT);
+        if (!files.owns(target.unit())) {
+            LOG.log(System.Logger.Level.DEBUG, "{0} belongs to another instance", name);
+        } else if (serving) {
+            due.addAll(target.triggers());
+        } else {
+            // The other node keeps the application, so the gate stays until it cannot start here.
+            for (String unit :
+                    Stream.concat(target.triggers().stream(), Stream.of(name))
+                            .distinct()
+                            .toList()) {
+                disable(unit);
+            }
         }
+        for (String trigger : target.triggers()) {
+            files.removeUnit(trigger);
+        }
+        files.removeUnit(target.unit());
         reloadDue = true;
-        letGo(target);
+        letGo(target.unit(), target.group());
         targets.remove(name);
+    }
+
+    private void disable(String name) throws IOException, InterruptedException {
+        SystemdUnit unit = systemctl.show(name, LIMIT);
+        if (unit.get("LoadState").equals("loaded")) {
+            // A generator enables such a unit for the one that it is part of.
+            List<String> parents =
+                    unit.get("UnitFileState").equals("enabled-runtime")
+                            ? unit.list("PartOf")
+                            : List.of();
+            systemctl.require(
+                    "disable",
+                    Stream.concat(Stream.of("--now", name), parents.stream()).toList(),
+                    DISABLE_LIMIT);
+        }
     }
 
     private void reload() throws IOException, InterruptedException {
         if (reloadDue) {
-            CommandResult result = systemctl.run(List.of("daemon-reload"), LIMIT);
-            if (!result.succeeded()) {
-                throw new PhrasedIOException(
-                        "storage.command-failed", "systemctl daemon-reload", result.lastLine());
-            }
+            systemctl.require("daemon-reload", List.of(), LIMIT);
             reloadDue = false;
+        }
+    }
+
+    private void startDue() throws IOException, InterruptedException {
+        if (!due.isEmpty()) {
+            systemctl.require("start", due, LIMIT);
+            due.clear();
         }
     }
 
@@ -201,6 +356,7 @@ public final class UnitGate {
         open = true;
         frozen = false;
         registered = false;
+        quiet = false;
         tryUpdate();
     }
 
@@ -241,29 +397,62 @@ public final class UnitGate {
             children.guard().ungroup(gate.name());
             registered = false;
         }
-        List<Target> running = new ArrayList<>();
+        due.clear();
+        Map<String, ControlGroup> running = new TreeMap<>();
         for (Target target : targets.values()) {
             if (target.group().populated() && (holds(target.unit()) || files.owns(target.unit()))) {
-                running.add(target);
+                running.put(target.unit(), target.group());
             }
         }
-        List<String> units = running.stream().map(Target::unit).sorted().toList();
         if (!running.isEmpty() && !limit.isZero()) {
-            systemctl.run(Stream.concat(Stream.of("stop"), units.stream()).toList(), limit);
+            stop(running.keySet().stream(), limit);
         }
-        for (Target target : running) {
-            if (!target.group().kill(Duration.ofSeconds(1))) {
+        if (!cronJobs().isEmpty() && cron.group().populated()) {
+            running.put(CRON, cron.group());
+        }
+        for (Map.Entry<String, ControlGroup> one : running.entrySet()) {
+            if (!one.getValue().kill(Duration.ofSeconds(1))) {
                 throw new PhrasedIOException(
-                        "service.unit-alive", target.group().processes(), target.unit());
+                        "service.unit-alive", one.getValue().processes(), one.getKey());
             }
         }
-        targets.values().forEach(this::letGo);
-        return units;
+        targets.values().forEach(one -> letGo(one.unit(), one.group()));
+        letGo(CRON, cron.group());
+        return List.copyOf(running.keySet());
     }
 
-    /** As {@link #close}, unless this node has just taken over. */
+    private boolean stop(Stream<String> units, Duration limit)
+            throws IOException, InterruptedException {
+        return !systemctl
+                .run(
+                        Stream.concat(
+                                        Stream.of("stop"),
+                                        units.map(unit -> unit.replace("@.", "@*.")))
+                                .toList(),
+                        limit)
+                .timedOut();
+    }
+
+    /**
+     * As {@link #close}, unless this node has just taken over. It also stops the triggers, and
+     * units that wait for a restart.
+     */
     public synchronized List<String> stopUnleased() throws IOException, InterruptedException {
-        return open || released ? List.of() : close(LIMIT);
+        if (open || released) {
+            return List.of();
+        }
+        List<String> running = close(LIMIT);
+        if (!quiet || !running.isEmpty()) {
+            Set<String> units = new TreeSet<>();
+            for (Target target : targets.values()) {
+                if (files.owns(target.unit())) {
+                    units.add(target.unit());
+                    units.addAll(target.triggers());
+                }
+            }
+            quiet = units.isEmpty() || stop(units.stream(), LIMIT);
+        }
+        return running;
     }
 
     /** Stops the units of a new standby, which would otherwise write into the replicated files. */
@@ -280,9 +469,9 @@ public final class UnitGate {
         }
     }
 
-    private void letGo(Target target) {
-        if (held.remove(target.unit())) {
-            children.guard().ungroup(target.group().name());
+    private void letGo(String unit, ControlGroup group) {
+        if (held.remove(unit)) {
+            children.guard().ungroup(group.name());
         }
     }
 
@@ -295,6 +484,8 @@ public final class UnitGate {
         released = true;
         removeOthers(List.of(), served);
         reload();
+        cron.group().remove();
         Files.deleteIfExists(list);
+        startDue();
     }
 }

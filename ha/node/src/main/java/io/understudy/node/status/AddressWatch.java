@@ -28,11 +28,13 @@ import io.understudy.node.address.HostFitness;
 import io.understudy.node.address.HostInterfaces;
 import io.understudy.node.address.VirtualAddresses;
 import io.understudy.node.history.Happenings;
+import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.node.instance.InstanceParts;
 import io.understudy.node.publish.RouteProbe;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,6 +67,7 @@ public final class AddressWatch {
     private final NodeName self;
     private final Heartbeat heartbeat;
     private final PeerClient client;
+    private final HostCheckRunner hosts;
     private final MemberLinks neighbours;
     private final RouteProbe routes;
     private final GuardLink guard;
@@ -91,6 +94,7 @@ public final class AddressWatch {
             NodeConfiguration node,
             Heartbeat heartbeat,
             PeerClient client,
+            HostCheckRunner hosts,
             RouteProbe routes,
             GuardLink guard,
             Happenings happenings,
@@ -101,6 +105,7 @@ public final class AddressWatch {
         this.faults = new AddressFaults(self);
         this.heartbeat = heartbeat;
         this.client = client;
+        this.hosts = hosts;
         this.neighbours = new MemberLinks(node);
         this.routes = routes;
         this.guard = guard;
@@ -200,8 +205,16 @@ public final class AddressWatch {
                                     Optional.ofNullable(rivals.get(rival.address())), rival);
             if (news) {
                 rivals.put(rival.address(), new Rivalry(rival.mac(), rival.nanos()));
-                ByHand.find(neighbours, client, rival.address().address(), rival.mac())
-                        .thenAcceptAsync(where -> claimed(instance, rival, where), workers);
+                workers.execute(
+                        () ->
+                                claimed(
+                                        instance,
+                                        rival,
+                                        ByHand.find(
+                                                neighbours,
+                                                hosts,
+                                                rival.address().address(),
+                                                rival.mac())));
                 recoveries.changed();
             }
         }
@@ -347,14 +360,18 @@ public final class AddressWatch {
             general.run();
             return;
         }
-        ByHand.find(neighbours, client, address.address(), finding.mac().orElse("-"))
-                .thenAccept(
-                        where -> {
-                            faults.unreached(address, finding, where);
-                            where.ifPresentOrElse(
-                                    w -> happenings.addressElsewhere(instance, finding, w),
-                                    general);
-                        });
+        workers.execute(
+                () -> {
+                    Optional<ByHand> where =
+                            ByHand.find(
+                                    neighbours,
+                                    hosts,
+                                    address.address(),
+                                    finding.mac().orElse("-"));
+                    faults.unreached(address, finding, where);
+                    where.ifPresentOrElse(
+                            w -> happenings.addressElsewhere(instance, finding, w), general);
+                });
     }
 
     private void tell(

@@ -28,6 +28,7 @@ import io.understudy.node.configuration.Configurations;
 import io.understudy.node.face.Readiness;
 import io.understudy.node.face.Status;
 import io.understudy.node.history.Moves;
+import io.understudy.node.paths.PathMonitor;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Recoveries;
@@ -302,6 +303,8 @@ public record ClusterViews(
         List<Sighting> own =
                 g.instances().stream().map(i -> sightings.get(i.name().value())).toList();
         Timers timers = casting.inForce(g.timers());
+        Map<String, List<String>> unreplicated =
+                alarms.objectsByInstance(PathMonitor.NOT_REPLICATED);
         List<ClusterView.NodeState> states = new ArrayList<>();
         for (NodeName n : g.nodes()) {
             Optional<NodeStatus> worst =
@@ -328,7 +331,15 @@ public record ClusterViews(
                 g.nodes().stream().map(NodeName::value).toList(),
                 states,
                 own.stream()
-                        .map(s -> s.view(g, timers, moves, nanos.getAsLong(), wall.instant()))
+                        .map(
+                                s ->
+                                        s.view(
+                                                g,
+                                                timers,
+                                                moves,
+                                                unreplicated.getOrDefault(s.name(), List.of()),
+                                                nanos.getAsLong(),
+                                                wall.instant()))
                         .toList(),
                 timers.byKey());
     }

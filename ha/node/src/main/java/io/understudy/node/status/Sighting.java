@@ -129,6 +129,10 @@ final class Sighting {
         return Optional.of(node).filter(instance::concerns).map(n -> states.of(pair, n));
     }
 
+    String name() {
+        return instance.name().value();
+    }
+
     InstanceTraits traits() {
         return InstanceTraits.of(instance);
     }
@@ -164,10 +168,16 @@ final class Sighting {
     /**
      * Returns it as faces show it, still without its headline.
      *
+     * @param unreplicated the paths with data that only one node has
      * @param nanos now, on the monotonic clock
      */
     ClusterView.Instance view(
-            GroupConfiguration group, Timers timers, Moves moves, long nanos, Instant now) {
+            GroupConfiguration group,
+            Timers timers,
+            Moves moves,
+            List<String> unreplicated,
+            long nanos,
+            Instant now) {
         InstanceConfiguration i = instance;
         Optional<LedgerEntry> ledger = known.ledger();
         Optional<NodeName> active = nodes().filter(n -> serves(seen(n))).findFirst();
@@ -220,7 +230,8 @@ final class Sighting {
                         Instances.mayServe(i, standby, ledger),
                         active.map(NodeName::value).orElse(null),
                         databases,
-                        moves.moves(i.name())),
+                        moves.moves(i.name()),
+                        unreplicated),
                 moves.last(i.name()).orElse(null),
                 Instances.withoutStandby(i),
                 List.of(),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.os.files.DurableFile;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -29,22 +30,26 @@ final class FileHashes {
     /** Backup files of editors and package managers, and Understudy's own files. */
     private static final Pattern IGNORED =
             Pattern.compile(
-                    ".*(~|\\.(swp|dpkg-\\w+|ucf-\\w+|rpmnew|rpmsave)|/\\.understudy[^/]*|/(understudy-gate|zzzz-understudy)\\.conf)");
+                    ".*(~|\\.(swp|understudy-\\w+|dpkg-\\w+|ucf-\\w+|rpmnew|rpmsave)|/\\.understudy[^/]*|/(understudy-gate|zzzz-understudy)\\.conf)");
 
     private final List<Path> replicated;
+    private final List<Path> excluded;
     private final Map<String, String> hashes = new TreeMap<>();
 
     /**
      * @param replicated is left out
+     * @param excluded the parts of {@code replicated} that are not sent, and count all the same
      */
-    FileHashes(List<Path> replicated) {
+    FileHashes(List<Path> replicated, List<Path> excluded) {
+        this.excluded = excluded;
         this.replicated = replicated;
     }
 
     /** Adds a file or tree; false if that exceeds {@link #MAX_FILES}. */
     boolean add(Path path) throws IOException {
         if (IGNORED.matcher(path.toString()).matches()
-                || replicated.stream().anyMatch(path::startsWith)) {
+                || (replicated.stream().anyMatch(path::startsWith)
+                        && excluded.stream().noneMatch(path::startsWith))) {
             return true;
         }
         if (hashes.size() >= MAX_FILES) {
@@ -67,6 +72,23 @@ final class FileHashes {
             // Its absence is what the comparison sees.
         }
         return true;
+    }
+
+    /** Adds a file by what counts of its text. */
+    void add(String path, String text) {
+        hashes.put(path, hash(text));
+    }
+
+    /**
+     * Adds a link by itself, and then what it leads to; false if that exceeds {@link #MAX_FILES}.
+     */
+    boolean addWithTarget(Path path) throws IOException {
+        return (!Files.isSymbolicLink(path) || add(path))
+                && (!Files.exists(path) || add(path.toRealPath()));
+    }
+
+    static String hash(String text) {
+        return HexFormat.of().formatHex(NativeCrypto.sha256().digest(text.getBytes(UTF_8)), 0, 12);
     }
 
     private static String hash(Path file, PosixFileAttributes found) throws IOException {

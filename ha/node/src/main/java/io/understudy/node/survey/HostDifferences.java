@@ -3,9 +3,11 @@ package io.understudy.node.survey;
 import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.address.IpAddress;
+import io.understudy.host.packages.Packages;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
-import java.util.LinkedHashMap;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,17 +21,30 @@ import java.util.stream.Stream;
  * @param active the node whose files count as right
  * @param address of that node
  */
-record HostDifferences(String active, String address, String standby) {
+public record HostDifferences(String active, String address, String standby) {
 
     private static final int SHOWN = 8;
 
-    /** Returns the alarm {@code HOSTS_DIFFER}, if they do. */
-    Optional<Fault> between(String instance, HostSurvey onActive, HostSurvey onStandby) {
-        Map<String, Phrase> fixes = new LinkedHashMap<>();
+    /**
+     * One difference.
+     *
+     * @param name of the package, file or account
+     * @param serious whether the standby lacks something, so that the application cannot be called
+     *     protected
+     */
+    public record Difference(String name, Phrase fix, boolean serious) {}
+
+    List<Difference> between(HostSurvey onActive, HostSurvey onStandby) {
+        List<Difference> all = new ArrayList<>();
         for (String name : differing(onActive.packages(), onStandby.packages())) {
-            fixes.put(
-                    name,
-                    install(name, onActive.packages().get(name), onStandby.packages().get(name)));
+            all.add(
+                    new Difference(
+                            name,
+                            install(
+                                    name,
+                                    onActive.packages().get(name),
+                                    onStandby.packages().get(name)),
+                            false));
         }
         for (String path : differing(onActive.files(), onStandby.files())) {
             String command =
@@ -39,12 +54,21 @@ record HostDifferences(String active, String address, String standby) {
                                     + " /"
                             : "rm " + ShellWord.of(path);
             String reload = path.contains("/systemd/") ? " && systemctl daemon-reload" : "";
-            fixes.put(path, Phrase.of("survey.run", standby, command + reload));
+            all.add(new Difference(path, onStandby(command + reload), true));
         }
-        String names =
-                fixes.keySet().stream().limit(SHOWN).collect(Collectors.joining(", "))
-                        + (fixes.size() > SHOWN ? " (+" + (fixes.size() - SHOWN) + ")" : "");
-        return Phrase.list(fixes.values().stream().limit(SHOWN).toList())
+        for (String account : differing(onActive.accounts(), onStandby.accounts())) {
+            String wanted = onActive.accounts().get(account);
+            boolean present = onStandby.accounts().containsKey(account);
+            all.add(
+                    new Difference(
+                            account, onStandby(correct(account, wanted, present)), !present));
+        }
+        return all;
+    }
+
+    /** Returns the alarm {@code HOSTS_DIFFER}, if they do. */
+    Optional<Fault> alarm(String instance, List<Difference> differences) {
+        return fixes(differences)
                 .map(
                         commands ->
                                 Fault.of(
@@ -53,16 +77,51 @@ record HostDifferences(String active, String address, String standby) {
                                                 instance,
                                                 active,
                                                 standby,
-                                                names,
+                                                names(differences),
                                                 commands)
                                         .inInstance(instance));
+    }
+
+    /** Returns the first names of some differences. */
+    public static String names(List<Difference> differences) {
+        return differences.stream()
+                        .limit(SHOWN)
+                        .map(Difference::name)
+                        .collect(Collectors.joining(", "))
+                + (differences.size() > SHOWN ? " (+" + (differences.size() - SHOWN) + ")" : "");
+    }
+
+    /** Returns the commands for those. */
+    public static Optional<Phrase> fixes(List<Difference> differences) {
+        return Phrase.list(differences.stream().limit(SHOWN).map(Difference::fix).toList());
+    }
+
+    private Phrase onStandby(String command) {
+        return Phrase.of("survey.run", standby, command);
+    }
+
+    private String correct(String account, String wanted, boolean present) {
+        String kind = account.substring(0, account.indexOf(' '));
+        String name = ShellWord.of(account.substring(kind.length() + 1));
+        if (wanted == null) {
+            return kind + "del " + name;
+        }
+        if (kind.equals("group")) {
+            return "groupadd -f "
+                    + name
+                    + (present || !wanted.isEmpty()
+                            ? " && gpasswd -M " + ShellWord.of(wanted) + " " + name
+                            : "");
+        }
+        String password = "-p \"$(ssh " + address + " getent shadow " + name + " | cut -d: -f2)\" ";
+        return (present ? "usermod " : "useradd ") + (wanted.isEmpty() ? "" : password) + name;
     }
 
     private Phrase install(String name, String onActive, String onStandby) {
         if (onActive == null) {
             return Phrase.of("survey.run", active, Packages.installCommand(name, onStandby));
         }
-        Phrase fix = Phrase.of("survey.run", standby, Packages.installCommand(name, onActive));
+        Phrase fix = onStandby(Packages.installCommand(name, onActive));
         return onStandby == null ? fix : Phrase.of("or", fix, install(name, null, onStandby));
     }
 

@@ -1,6 +1,7 @@
 package io.understudy.node.survey;
 
 import io.understudy.text.Phrase;
+
 import java.util.List;
 import java.util.Map;
 
@@ -12,6 +13,7 @@ import java.util.Map;
  * @param missing the same for jobs and the other services
  * @param packages versions by name
  * @param files hashes by path
+ * @param accounts see {@link HostAccounts}
  * @param replaced the services whose running program was replaced on disk
  * @param configuration tells whether two surveys looked for the same things
  */
@@ -20,5 +22,6 @@ record HostSurvey(
         List<Phrase> missing,
         Map<String, String> packages,
         Map<String, String> files,
+        Map<String, String> accounts,
         List<String> replaced,
         int configuration) {}

@@ -1,55 +1,53 @@
 package io.understudy.node.survey;
 
-import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.config.service.StartMode;
+import io.understudy.host.packages.Packages;
 import io.understudy.node.service.BuiltInServices;
+import io.understudy.node.service.CronGate;
 import io.understudy.node.service.HostChecks;
 import io.understudy.node.service.SystemdUnit;
-import io.understudy.node.service.UnitGate;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Surveys this host. */
 record HostSurveyor(HostChecks host) {
 
     /** Returns what {@link HostSurvey#configuration} is for an instance. */
-    static int digest(InstanceConfiguration instance) {
+    static int digest(InstanceConfiguration instance, Set<String> observed) {
         return List.of(
                         instance.units(),
                         instance.jobs(),
                         instance.compare(),
-                        paths(instance),
+                        instance.local(),
+                        observed,
+                        instance.absoluteFiles(),
                         instance.services().stream()
                                 .map(one -> List.of(one.start(), one.critical()))
                                 .toList())
                 .hashCode();
     }
 
-    private static List<String> paths(InstanceConfiguration instance) {
-        return instance.files().stream()
-                .map(DirectoryConfiguration::path)
-                .filter(path -> path.startsWith("/"))
-                .toList();
-    }
-
     /** Returns the services that the site has installed itself. */
     static List<ServiceConfiguration> ownServices(InstanceConfiguration instance) {
-        return instance.services().stream()
-                .filter(
-                        one ->
-                                BuiltInServices.commandOf(one).isEmpty()
-                                        && one.kind() != ServiceKind.USERS)
-                .toList();
+        return instance.services().stream().filter(BuiltInServices::isSitesOwn).toList();
     }
 
-    HostSurvey survey(InstanceConfiguration instance) throws IOException, InterruptedException {
+    /**
+     * @param observed the files and accounts that its units were seen to use on either host
+     */
+    HostSurvey survey(InstanceConfiguration instance, Set<String> observed)
+            throws IOException, InterruptedException {
         List<Phrase> blocking = new ArrayList<>();
         List<Phrase> missing = new ArrayList<>(host.missingJobs(instance));
         List<String> replaced = new ArrayList<>();
@@ -60,6 +58,7 @@ record HostSurveyor(HostChecks host) {
                             service.critical() && service.mode() != StartMode.MANUAL
                                     ? blocking::add
                                     : missing::add);
+            host.unguardedContainer(service).ifPresent(missing::add);
             if (service.kind() == ServiceKind.SYSTEMD) {
                 SystemdUnit unit = host.show(service.runBy().orElseThrow());
                 units.add(unit);
@@ -68,35 +67,58 @@ record HostSurveyor(HostChecks host) {
                 }
             }
         }
-        for (String name : instance.timerJobs()) {
-            SystemdUnit timer = host.show(name);
-            units.addAll(List.of(timer, host.show(timer.timerService())));
+        for (String name : instance.unitJobs()) {
+            SystemdUnit job = host.show(name);
+            units.addAll(List.of(job, host.show(job.triggered())));
         }
         List<String> compared = new ArrayList<>();
-        List<String> installed = new ArrayList<>(paths(instance));
+        List<String> installed = new ArrayList<>(instance.absoluteFiles());
         for (SystemdUnit unit : units) {
             compared.addAll(unit.list("FragmentPath"));
             compared.add("/etc/systemd/system/" + unit.name() + ".d");
             installed.addAll(unit.programs());
         }
-        instance.cronJobs().forEach(job -> compared.add(UnitGate.cronContent(job).toString()));
         compared.addAll(instance.compare());
-        FileHashes hashes = new FileHashes(paths(instance).stream().map(Path::of).toList());
-        for (String name : compared) {
-            Path path = Path.of(name);
-            if (Files.exists(path) && !hashes.add(path.toRealPath())) {
-                missing.add(Phrase.of("survey.too-many-files", name, FileHashes.MAX_FILES));
+        compared.remove(HostAccounts.LOGINS);
+        FileHashes hashes =
+                new FileHashes(
+                        Stream.concat(instance.absoluteFiles().stream(), instance.local().stream())
+                                .map(Path::of)
+                                .toList(),
+                        instance.files().stream()
+                                .flatMap(
+                                        files ->
+                                                files.exclude().stream()
+                                                        .map(pattern -> files.path() + pattern))
+                                .filter(instance.compare()::contains)
+                                .map(Path::of)
+                                .toList());
+        for (String job : instance.cronJobs()) {
+            Path content = CronGate.content(job);
+            if (Files.exists(content)) {
+                hashes.add(content.toString(), String.join("\n", CronGate.lines(job)));
             }
         }
         installed.addAll(compared);
         installed.addAll(instance.cronJobs());
+        observed.stream().filter(name -> name.startsWith("/")).forEach(compared::add);
+        for (String name : compared) {
+            if (!hashes.addWithTarget(Path.of(name))) {
+                missing.add(Phrase.of("survey.too-many-files", name, FileHashes.MAX_FILES));
+            }
+        }
+        Map<String, String> accounts = HostAccounts.existing(observed);
+        if (instance.compare().contains(HostAccounts.LOGINS)) {
+            accounts.putAll(HostAccounts.logins(Path.of("/etc"), instance.local()));
+        }
         return new HostSurvey(
                 blocking,
                 missing,
                 Packages.versions(Packages.owners(installed)),
                 hashes.result(),
+                accounts,
                 replaced,
-                digest(instance));
+                digest(instance, observed));
     }
 
     private static boolean runsReplacedProgram(SystemdUnit unit) {

@@ -1,27 +1,35 @@
 package io.understudy.node.survey;
 
-import io.understudy.cluster.peer.PeerClient;
-import io.understudy.cluster.peer.PeerEndpoint;
-import io.understudy.cluster.peer.PeerServer;
+import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.config.group.InstanceConfiguration;
+import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.node.container.ContainerMonitor;
+import io.understudy.node.hostcheck.HostAnswers;
+import io.understudy.node.hostcheck.HostCheck;
+import io.understudy.node.hostcheck.HostCheckRunner;
+import io.understudy.node.paths.PathMonitor;
 import io.understudy.node.service.HostChecks;
 import io.understudy.text.Phrase;
+import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -41,22 +49,39 @@ public final class SurveyMonitor {
     /** With the interval, this makes a survey every minute. */
     private static final Duration MAX_AGE = Duration.ofSeconds(50);
 
-    private static final Duration CALL_LIMIT = Duration.ofSeconds(8);
-    private static final PeerEndpoint<Request, Reply> SURVEY =
-            PeerEndpoint.nodeCall("/service/survey", Request.class, Reply.class);
+    private static final HostCheck<Request, Reply> SURVEY =
+            new HostCheck<>("survey", Request.class, Reply.class);
+    private static final HostCheck<Proposal, HostSurvey> PROPOSAL =
+            new HostCheck<>("survey-proposal", Proposal.class, HostSurvey.class);
 
-    /** On the wire; {@code fresh} has the host surveyed first. */
-    record Request(String instance, boolean fresh) {}
+    /**
+     * On the wire.
+     *
+     * @param observed by instance, what the asking host compares beside the configured paths
+     * @param fresh has the host surveyed first
+     */
+    record Request(Map<String, Set<String>> observed, boolean fresh) {}
 
-    /** On the wire; each is null if there is none. */
-    record Reply(HostSurvey survey, Phrase obstacle) {}
+    /** On the wire, by instance. */
+    record Reply(Map<String, Result> instances) {}
+
+    /**
+     * On the wire; each is null if there is none.
+     *
+     * @param unreplicated the alarm about data that only this host has
+     */
+    record Result(HostSurvey survey, Phrase obstacle, Phrase unreplicated) {}
+
+    /** On the wire: an instance of a group file that is not in force. */
+    record Proposal(String group, InstanceName instance, Set<String> observed) {}
 
     private record Taken(HostSurvey survey, InstanceConfiguration of, long nanos) {}
 
     private final Supplier<NodeConfiguration> node;
     private final HostSurveyor surveyor;
     private final ContainerMonitor containers;
-    private final PeerClient client;
+    private final PathMonitor paths;
+    private final HostCheckRunner hosts;
     private final LongSupplier nanos;
     private final Map<InstanceName, Taken> latest = new ConcurrentHashMap<>();
 
@@ -65,19 +90,26 @@ public final class SurveyMonitor {
             Supplier<NodeConfiguration> node,
             HostChecks host,
             ContainerMonitor containers,
-            PeerServer server,
-            PeerClient client,
+            PathMonitor paths,
+            HostCheckRunner hosts,
             LongSupplier nanos) {
         this.node = node;
         this.surveyor = new HostSurveyor(host);
         this.containers = containers;
-        this.client = client;
+        this.paths = paths;
+        this.hosts = hosts;
         this.nanos = nanos;
-        server.handle(SURVEY, request -> answer(request.body()));
+        hosts.register(SURVEY, this::answer);
+        hosts.register(
+                PROPOSAL, proposal -> surveyor.survey(instanceOf(proposal), proposal.observed()));
     }
 
     public ContainerMonitor containers() {
         return containers;
+    }
+
+    public PathMonitor paths() {
+        return paths;
     }
 
     private Optional<HostSurvey> of(InstanceConfiguration instance) {
@@ -86,55 +118,115 @@ public final class SurveyMonitor {
                 .map(Taken::survey);
     }
 
+    private Set<String> observed(InstanceConfiguration instance) {
+        return paths.unaccounted(instance).compared();
+    }
+
     private void refresh(InstanceConfiguration instance) throws IOException, InterruptedException {
         latest.put(
-                instance.name(), new Taken(surveyor.survey(instance), instance, nanos.getAsLong()));
+                instance.name(),
+                new Taken(
+                        surveyor.survey(instance, observed(instance)),
+                        instance,
+                        nanos.getAsLong()));
     }
 
-    private Reply answer(Request request) {
+    private Reply answer(Request request) throws InterruptedException {
+        Map<String, Result> results = new HashMap<>();
         for (InstanceConfiguration instance : containers.instances()) {
-            if (instance.name().value().equals(request.instance())) {
-                try {
-                    if (request.fresh()) {
-                        refresh(instance);
-                        containers.refresh();
-                    }
-                } catch (IOException e) {
-                    LOG.log(
-                            System.Logger.Level.WARNING,
-                            "the previous survey of this host stays in force",
-                            e);
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
+            Set<String> observed = request.observed().get(instance.name().value());
+            if (observed != null) {
+                paths.compareToo(instance.name(), observed);
+                if (request.fresh()) {
+                    surveyNow(instance);
                 }
-                return new Reply(
-                        of(instance).orElse(null),
-                        facts(instance, false).stream()
-                                .flatMap(one -> one.problem().stream())
-                                .findFirst()
-                                .orElse(null));
+                results.put(
+                        instance.name().value(),
+                        new Result(
+                                of(instance).orElse(null),
+                                facts(instance, false).stream()
+                                        .flatMap(one -> one.problem().stream())
+                                        .findFirst()
+                                        .orElse(null),
+                                unreplicated(instance).stream()
+                                        .map(fault -> Phrase.of("pair", fault.what(), fault.next()))
+                                        .findFirst()
+                                        .orElse(null)));
             }
         }
-        return new Reply(null, null);
+        return new Reply(results);
     }
 
-    private Optional<Reply> ask(NodeName target, InstanceConfiguration instance, boolean fresh) {
-        Request request = new Request(instance.name().value(), fresh);
-        return target.equals(node.get().name())
-                ? Optional.of(answer(request))
-                : client.tryAsk(target, SURVEY, request, CALL_LIMIT);
+    private void surveyNow(InstanceConfiguration instance) throws InterruptedException {
+        try {
+            paths.scan(instance, true);
+            refresh(instance);
+            containers.refresh();
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the previous survey of this host stays in force",
+                    e);
+        }
+    }
+
+    private List<Fault> unreplicated(InstanceConfiguration instance) {
+        return Stream.concat(
+                        paths.faults(instance, node.get().name()).stream(),
+                        containers.unreplicated(instance).stream())
+                .toList();
+    }
+
+    private static InstanceConfiguration instanceOf(Proposal proposal) throws IOException {
+        return YamlDocument.groups(proposal.group(), ValidationContext.unknown()).value().stream()
+                .flatMap(List::stream)
+                .flatMap(group -> group.instances().stream())
+                .filter(one -> one.name().equals(proposal.instance()))
+                .findFirst()
+                .orElseThrow(
+                        () -> new PhrasedIOException("there-no-instance", proposal.instance()));
     }
 
     /**
-     * Surveys a node now, and returns why it could not run the instance. If it does not answer, its
-     * last survey decides later.
+     * Surveys both nodes now, and returns why a move to one of them would fail or leave data
+     * behind. If that node does not answer, its last survey decides later.
      */
     public Optional<Phrase> obstacleOn(NodeName target, InstanceConfiguration instance) {
-        return HostSurveyor.ownServices(instance).isEmpty()
-                ? Optional.empty()
-                : ask(target, instance, true)
-                        .map(Reply::obstacle)
-                        .map(why -> Phrase.of("survey.not-ready", target, instance.name(), why));
+        if (HostSurveyor.ownServices(instance).isEmpty()) {
+            return Optional.empty();
+        }
+        String name = instance.name().value();
+        Map<NodeName, Result> results =
+                hosts.ask(
+                                SURVEY,
+                                List.of(target, instance.peerOf(target)),
+                                new Request(Map.of(name, Set.of()), true))
+                        .part(reply -> reply.instances().get(name));
+        return Optional.ofNullable(results.get(target))
+                .map(Result::obstacle)
+                .map(why -> Phrase.of("survey.not-ready", target, instance.name(), why))
+                .or(
+                        () ->
+                                Optional.ofNullable(results.get(instance.peerOf(target)))
+                                        .map(Result::unreplicated));
+    }
+
+    /**
+     * Compares this host with the standby for an instance that is only proposed.
+     *
+     * @param observed the files and accounts that it uses beside the configured paths
+     * @throws IOException if a host cannot be surveyed
+     */
+    public List<HostDifferences.Difference> compare(
+            String group, InstanceName instance, Set<String> observed, NodeName standby)
+            throws IOException {
+        NodeName self = node.get().name();
+        HostAnswers<HostSurvey> answers =
+                hosts.ask(
+                        PROPOSAL, List.of(self, standby), new Proposal(group, instance, observed));
+        answers.requireAll();
+        return differences(self, standby)
+                .between(answers.facts().get(self), answers.facts().get(standby));
     }
 
     /**
@@ -165,55 +257,104 @@ public final class SurveyMonitor {
         return of(instance).map(HostSurvey::replaced).orElse(List.of());
     }
 
-    /** Surveys this host if that is due, and returns the faults of an instance. */
-    public List<Fault> check(InstanceConfiguration instance, NodeName active)
+    /**
+     * Surveys this host where that is due, and returns the faults of its instances.
+     *
+     * @param instances each with the node that serves it
+     * @param online whether another node can be asked
+     */
+    public List<Fault> check(
+            Map<InstanceConfiguration, NodeName> instances, Predicate<NodeName> online)
             throws IOException, InterruptedException {
-        if (of(instance)
-                        .filter(last -> last.blocking().isEmpty() && last.missing().isEmpty())
-                        .isEmpty()
-                || nanos.getAsLong() - latest.get(instance.name()).nanos() > MAX_AGE.toNanos()) {
-            refresh(instance);
-        }
-        HostSurvey own = latest.get(instance.name()).survey();
-        String self = node.get().name().value();
-        String name = instance.name().value();
+        NodeName self = node.get().name();
         List<Fault> faults = new ArrayList<>();
-        Phrase.list(Stream.concat(own.blocking().stream(), own.missing().stream()).toList())
-                .ifPresent(
-                        why ->
-                                faults.add(
-                                        Fault.of(
-                                                        "APPLICATION_NOT_READY",
-                                                        Severity.WARNING,
-                                                        name,
-                                                        self,
-                                                        why)
-                                                .inInstance(name)
-                                                .onNode(self)));
-        if (!instance.alone() && !(own.files().isEmpty() && own.packages().isEmpty())) {
-            differences(instance, active, own).ifPresent(faults::add);
+        Map<NodeName, Map<String, Set<String>>> questions = new HashMap<>();
+        Map<InstanceConfiguration, HostSurvey> own = new HashMap<>();
+        for (InstanceConfiguration instance : instances.keySet()) {
+            HostSurvey survey = current(instance);
+            String name = instance.name().value();
+            Phrase.list(
+                            Stream.concat(survey.blocking().stream(), survey.missing().stream())
+                                    .toList())
+                    .ifPresent(
+                            why ->
+                                    faults.add(
+                                            Fault.of(
+                                                            "APPLICATION_NOT_READY",
+                                                            Severity.WARNING,
+                                                            name,
+                                                            self,
+                                                            why)
+                                                    .inInstance(name)
+                                                    .onNode(self.value())));
+            faults.addAll(containers.unreplicated(instance));
+            boolean comparable =
+                    !(survey.files().isEmpty()
+                            && survey.packages().isEmpty()
+                            && survey.accounts().isEmpty());
+            if (!instance.alone() && comparable && online.test(instance.peerOf(self))) {
+                own.put(instance, survey);
+                questions
+                        .computeIfAbsent(instance.peerOf(self), any -> new HashMap<>())
+                        .put(name, observed(instance));
+            }
         }
+        Map<String, Result> others = new HashMap<>();
+        questions.forEach(
+                (peer, observed) ->
+                        hosts.ask(SURVEY, List.of(peer), new Request(observed, false))
+                                .of(peer)
+                                .ifPresent(reply -> others.putAll(reply.instances())));
+        own.forEach(
+                (instance, survey) ->
+                        Optional.ofNullable(others.get(instance.name().value()))
+                                .map(Result::survey)
+                                .filter(other -> other.configuration() == survey.configuration())
+                                .flatMap(
+                                        other ->
+                                                alarm(
+                                                        instance,
+                                                        instances.get(instance),
+                                                        survey,
+                                                        other))
+                                .ifPresent(faults::add));
         return faults;
     }
 
-    private Optional<Fault> differences(
-            InstanceConfiguration instance, NodeName active, HostSurvey own) {
-        NodeName self = node.get().name();
+    private HostSurvey current(InstanceConfiguration instance)
+            throws IOException, InterruptedException {
+        boolean valid =
+                of(instance)
+                        .filter(last -> last.blocking().isEmpty() && last.missing().isEmpty())
+                        .filter(
+                                last ->
+                                        last.configuration()
+                                                == HostSurveyor.digest(
+                                                        instance, observed(instance)))
+                        .isPresent();
+        if (!valid || nanos.getAsLong() - latest.get(instance.name()).nanos() > MAX_AGE.toNanos()) {
+            refresh(instance);
+        }
+        return latest.get(instance.name()).survey();
+    }
+
+    private Optional<Fault> alarm(
+            InstanceConfiguration instance, NodeName active, HostSurvey own, HostSurvey other) {
+        HostDifferences pair = differences(active, instance.peerOf(active));
+        return pair.alarm(
+                instance.name().value(),
+                active.equals(node.get().name())
+                        ? pair.between(own, other)
+                        : pair.between(other, own));
+    }
+
+    private HostDifferences differences(NodeName active, NodeName standby) {
         String address =
                 node.get().members().stream()
                         .filter(one -> one.name().equals(active))
                         .map(NodeConfiguration.Member::address)
                         .findFirst()
                         .orElse(active.value());
-        HostDifferences hosts =
-                new HostDifferences(active.value(), address, instance.peerOf(active).value());
-        return ask(instance.peerOf(self), instance, false)
-                .map(Reply::survey)
-                .filter(other -> other.configuration() == own.configuration())
-                .flatMap(
-                        other ->
-                                active.equals(self)
-                                        ? hosts.between(instance.name().value(), own, other)
-                                        : hosts.between(instance.name().value(), other, own));
+        return new HostDifferences(active.value(), address, standby.value());
     }
 }

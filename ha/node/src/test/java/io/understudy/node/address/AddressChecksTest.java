@@ -17,8 +17,16 @@ import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
+import io.understudy.node.hostcheck.Findings;
+import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Messages;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -28,11 +36,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two members on loopback, both on the host that the test runs on. */
 class AddressChecksTest {
@@ -45,7 +48,7 @@ class AddressChecksTest {
     private Secret secret;
     private int port;
     private PeerClient client;
-    private AddressChecks alpha;
+    private HostCheckRunner hosts;
     private PeerServer beta;
 
     @BeforeEach
@@ -55,9 +58,7 @@ class AddressChecksTest {
         secret = Secret.load(file);
         port = FreePorts.next();
         member(BETA);
-        alpha = member(ALPHA);
-        // On a busy host, the first TLS handshake takes longer than a check waits.
-        await().until(() -> check("127.62.9.100/8").notAsked().isEmpty());
+        member(ALPHA);
     }
 
     @AfterEach
@@ -67,7 +68,7 @@ class AddressChecksTest {
         }
     }
 
-    private AddressChecks member(NodeName name) throws IOException {
+    private void member(NodeName name) throws IOException {
         boolean first = name.equals(ALPHA);
         NodeConfiguration node =
                 NodeFile.read(
@@ -99,17 +100,36 @@ class AddressChecksTest {
         }
         client = new PeerClient(node, secret, "");
         open.push(client);
-        AddressChecks checks = new AddressChecks(name, server, client, () -> name.equals(BETA));
+        hosts = new HostCheckRunner(server, client, peer -> true);
+        open.push(hosts);
+        hosts.register(
+                AddressChecks.INTERFACES, nothing -> new AddressChecks(() -> false).collect());
         server.start();
-        return checks;
     }
 
-    private AddressChecks.Findings check(String address) {
+    private Findings check(String address) {
         return check(address, "fast");
     }
 
-    private AddressChecks.Findings check(String address, String timers) {
-        return alpha.check(groups(address, timers), ValidationContext.of(client.node(), List.of()));
+    /** Beta's kernel lacks the gate. */
+    private Findings check(String address, String timers) {
+        List<AddressChecks.Card> cards =
+                hosts.ask(AddressChecks.INTERFACES, List.of(BETA), null)
+                        .of(BETA)
+                        .orElseThrow()
+                        .cards();
+        Findings findings = new Findings();
+        AddressChecks.evaluate(
+                groups(address, timers),
+                List.of(),
+                Map.of(
+                        ALPHA,
+                        new AddressChecks.Facts(true, false, cards),
+                        BETA,
+                        new AddressChecks.Facts(true, true, cards)),
+                false,
+                findings);
+        return findings;
     }
 
     private static List<GroupConfiguration> groups(String address, String timers) {
@@ -129,28 +149,27 @@ class AddressChecksTest {
 
     @Test
     void aShortLeaseIsTakenAndTheNodeWithoutTheGateIsNamedWithALongerOne() {
-        AddressChecks.Findings found =
-                check("127.62.9.100/8", "{ lease: 1200ms, renew-every: 250ms }");
-        assertEquals(List.of(), found.lacks());
+        Findings found = check("127.62.9.100/8", "{ lease: 1200ms, renew-every: 250ms }");
+        assertEquals(List.of(), found.problems());
         assertEquals(
-                List.of("beta 2"),
-                found.wholeSeconds().stream()
-                        .map(w -> w.node().value() + " " + w.lease().toSeconds())
+                List.of("beta 2s"),
+                found.notices().stream()
+                        .map(one -> one.values().get("node") + " " + one.values().get("lease"))
                         .toList());
-        assertEquals(List.of(), check("127.62.9.100/8", "classic").wholeSeconds());
+        assertEquals(Set.of(), check("127.62.9.100/8", "classic").notices());
     }
 
     @Test
     void bothNodesAreAskedWhichInterfaceHasTheSubnet() {
-        assertEquals(List.of(), check("127.62.9.100/8").lacks());
-        assertEquals(List.of(), check("127.62.9.100/8 dev lo on alpha, lo on beta").lacks());
+        assertEquals(List.of(), check("127.62.9.100/8").problems());
+        assertEquals(List.of(), check("127.62.9.100/8 dev lo on alpha, lo on beta").problems());
         assertEquals(
                 "write \"127.62.9.100/8 dev lo on beta\": lo has its subnet there",
-                check("127.62.9.100/8 dev nosuch0 on beta").lacks().get(0).mend().toString());
+                check("127.62.9.100/8 dev nosuch0 on beta").problems().get(0).mend().toString());
     }
 
     @Test
-    void aMemberTellsHowItHasAnAddressSoThatItCanBeTakenAwayThere() throws Exception {
+    void aMemberTellsHowItHasAnAddressSoThatItCanBeTakenAwayThere() {
         Optional<String> place = placeOf("127.0.0.1");
         assertEquals(Optional.of("127.0.0.1/8 dev lo"), place);
         String alarm =
@@ -163,10 +182,8 @@ class AddressChecksTest {
         assertEquals(Optional.empty(), placeOf("127.62.9.100"));
     }
 
-    private Optional<String> placeOf(String address) throws Exception {
-        return AddressChecks.place(client, BETA, IpAddress.parse(address).orElseThrow())
-                .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS);
+    private Optional<String> placeOf(String address) {
+        return ByHand.on(BETA, hosts, IpAddress.parse(address).orElseThrow()).map(ByHand::place);
     }
 
     @Test

@@ -1,14 +1,22 @@
 package io.understudy.node.protect;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.config.groupfile.ValidationContext;
+import io.understudy.text.Phrase;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -17,8 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped profiles, a site's own, and two applications in one instance. */
 class ProfilesTest {
@@ -30,7 +36,11 @@ class ProfilesTest {
     @Test
     void everyShippedProfileIsValidAlsoAsWindowsSavesIt() throws IOException {
         Map<String, Path> all = new Profiles(List.of(SHIPPED)).list();
-        assertEquals(Set.of("cacti", "kea", "mediawiki", "nginx", "zabbix"), all.keySet());
+        assertEquals(
+                Set.of(
+                        "bind cacti kea mail mediawiki mosquitto nginx openldap openvpn redis samba zabbix"
+                                .split(" ")),
+                all.keySet());
         for (Path file : all.values()) {
             for (Charset charset : List.of(UTF_8, StandardCharsets.UTF_16LE)) {
                 Path saved =
@@ -47,7 +57,12 @@ class ProfilesTest {
     @Test
     void aMistakeIsRefusedWithFileAndKey() throws IOException {
         for (String line :
-                List.of("jobs: [report.service]", "compare: [etc]", "servces: []", "name: x")) {
+                List.of(
+                        "jobs: [report.service]",
+                        "compare: [etc]",
+                        "servces: []",
+                        "name: x",
+                        "requires: [{in: /etc}]")) {
             Path file =
                     Files.writeString(
                             own.resolve("shop.yaml"),
@@ -84,5 +99,48 @@ class ProfilesTest {
                 GroupTrees.of(group).findValuesAsText("expect"));
         assertEquals(1, group.instances().get(0).databases().size());
         assertEquals(both, cacti.addedTo(both, "cacti"));
+    }
+
+    @Test
+    void aRequiredSettingAppliesAlsoIfTheUnitIsNamedWithoutItsProfile() throws IOException {
+        Path settings = own.resolve("broker.conf");
+        Files.writeString(
+                own.resolve("broker.yaml"),
+                "services: [{name: a, kind: systemd, unit: a.service}]\nrequires: [{in: %s, setting: save, value: '[1-9]', fix: edit}]"
+                        .formatted(settings));
+        Profiles profiles = new Profiles(List.of(own));
+
+        for (String text : List.of("# save 5", "save 1800", "save 5\nsave = 0")) {
+            Files.writeString(settings, text);
+            assertEquals(
+                    1,
+                    profiles.requirements(GroupTrees.object(), List.of("a.service")).size(),
+                    text);
+        }
+        assertEquals(List.of(), profiles.requirements(GroupTrees.object(), List.of("b.service")));
+        Files.writeString(settings, "\ufeffsave = \"5\" # seconds\r\n");
+        assertEquals(List.of(), profiles.requirements(GroupTrees.object(), List.of("a.service")));
+    }
+
+    @Test
+    void aLocalPathInsideAReplicatedOneIsExcludedAndTheSavedPlanIsAProfile() throws IOException {
+        Phrase reason = Phrase.of("protect.by-user");
+        Draft draft = new Draft();
+        draft.addUnit("postfix@-.service", true, reason);
+        draft.addPath("/var/www", reason);
+        draft.addText("local", "/var/www/cache", reason);
+        draft.knowsDatabase = true;
+        ObjectNode instance =
+                Profiles.instanceKeys(
+                        Profiles.read(
+                                "plan", YamlDocument.write(GroupTrees.plain(draft.asProfile()))));
+
+        draft.exclude(instance);
+
+        assertEquals(
+                "[{\"path\":\"/var/www\",\"exclude\":[\"/cache\"]}]",
+                instance.path("files").toString());
+        assertEquals("postfix", instance.at("/services/0/name").asText());
+        assertTrue(instance.has("databases"));
     }
 }

@@ -18,6 +18,11 @@ import io.understudy.host.child.GuardLink;
 import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.Spawner;
 import io.understudy.text.Phrase;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,9 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class HostChecksTest {
 
@@ -89,7 +91,7 @@ class HostChecksTest {
             List<HostChecks.Lack> found = lacks(service);
             assertEquals(1, found.size(), found::toString);
             assertEquals("nms.services[web]", found.get(0).field());
-            assertTrue(found.get(0).sentence().contains("'/opt/none/such'"), found::toString);
+            assertTrue(found.get(0).why().toString().contains("'/opt/none/such'"), found::toString);
         }
     }
 
@@ -97,7 +99,7 @@ class HostChecksTest {
     void namesAnAgentThatIsMissing() {
         List<HostChecks.Lack> found = lacks(agent("ocf:nobody:thing", Map.of()));
         assertEquals(1, found.size(), found::toString);
-        assertTrue(found.get(0).sentence().contains("ocf:nobody:thing"), found::toString);
+        assertTrue(found.get(0).why().toString().contains("ocf:nobody:thing"), found::toString);
     }
 
     private static ServiceConfiguration agent(String name, Map<String, String> parameters) {

@@ -21,6 +21,14 @@ import io.understudy.host.child.MarkedChildren;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.Spawner;
 import io.understudy.os.process.ProcessId;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,12 +37,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A unit under a FAKE systemctl, written here, which is no systemd: it keeps its units' states in
@@ -162,7 +164,7 @@ class SystemdServiceTest {
                 Timers.FAST,
                 systemctl(),
                 mount,
-                new UnitGate(InstanceName.of("nms"), children, data));
+                new UnitGate(InstanceName.of("nms"), NodeName.of("alpha"), children, data));
     }
 
     private Systemctl systemctl() {
@@ -182,7 +184,7 @@ class SystemdServiceTest {
         say("more", "ExecStart={ path=docker ; argv[]=docker start -a web ; ignore_errors=no }");
         assertEquals(
                 Optional.of("docker"),
-                ContainerCommands.engine(systemctl().startCommands("web.service", LIMIT)));
+                ContainerCommands.engine(systemctl().show("web.service", LIMIT).commandLines()));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.understudy.core.view.HazelcastView;
 import io.understudy.core.view.Headline;
 import io.understudy.core.view.ProtectionView;
 import io.understudy.text.SingleLine;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -283,7 +284,7 @@ public final class StatusScreen {
             wrapped(
                     4,
                     words.text(
-                            "status.protection",
+                            protectionKey(instance),
                             words.of("protection", upper(instance.protection())),
                             join(instance.inSync())),
                     UnaryOperator.identity());
@@ -302,6 +303,20 @@ public final class StatusScreen {
         lines.addAll(ServiceTable.lines(instance.services(), figures, words, style));
         lines.addAll(DatabaseTable.lines(instance.databases(), words, style));
         lines.addAll(DirectoryLines.lines(instance.files(), words, style));
+    }
+
+    /** Files lag behind, so only databases are ever called synchronous. */
+    private static String protectionKey(ClusterView.Instance instance) {
+        boolean partial =
+                !instance.files().isEmpty()
+                        || (instance.takeover() != null
+                                && !instance.takeover().unreplicated().isEmpty());
+        if (!partial || !"SYNCHRONOUS".equals(instance.protection())) {
+            return "status.protection";
+        }
+        return instance.databases().isEmpty()
+                ? "status.protection-files"
+                : "status.protection-databases";
     }
 
     /** The asked node is cut off: another one may serve the instance. */
@@ -361,6 +376,14 @@ public final class StatusScreen {
             return " " + words.text("status.takeover-operator", pause);
         }
         String longest = Durations.show(cost.longestMillis());
+        if (!cost.unreplicated().isEmpty()) {
+            return " "
+                    + words.text(
+                            "status.takeover-unreplicated",
+                            pause,
+                            longest,
+                            SingleLine.of(String.join(", ", cost.unreplicated())));
+        }
         if (instance.cold() && cost.lossless()) {
             return " " + words.text("status.takeover-cold", pause, longest, instance.name());
         }

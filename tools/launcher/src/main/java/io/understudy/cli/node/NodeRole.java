@@ -7,9 +7,12 @@ import io.understudy.core.config.parse.SavedText;
 import io.understudy.host.guard.Guard;
 import io.understudy.host.process.StopMarker;
 import io.understudy.host.systemd.OwnUnit;
+import io.understudy.host.systemd.ServiceManager;
+import io.understudy.host.systemd.SlowStops;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.ProcessId;
 import io.understudy.os.threads.Threads;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -244,8 +247,26 @@ record NodeRole(
         return false;
     }
 
-    /** Returns whether, within the limit, nothing runs for an instance or the process has ended. */
+    /**
+     * Returns whether, within the limit, nothing runs for an instance or the process has ended. The
+     * time that a unit takes to stop does not count.
+     */
     private boolean awaitIdle(Process process, Duration limit) {
+        try (ServiceManager systemd = ServiceManager.of(System.getenv())) {
+            long end = System.nanoTime() + limit.toNanos();
+            while (!isIdleWithin(process, Duration.ofSeconds(2))) {
+                if (SlowStops.any()) {
+                    end = System.nanoTime() + limit.toNanos();
+                    systemd.extendStop(limit.plus(PARK_LIMIT).plusSeconds(15));
+                } else if (System.nanoTime() - end > 0) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    private boolean isIdleWithin(Process process, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         long idleSince = 0;
         while (process.isAlive() && end - System.nanoTime() > 0) {

@@ -12,6 +12,7 @@ import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.config.service.ServiceOrder;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +35,9 @@ import java.util.stream.Stream;
  * @param files the replicated directories
  * @param onLeaseLoss as written; see {@link #freezes}
  * @param publish how clients in other subnets are directed to it
- * @param jobs the timers and cron files that run only on the active node
+ * @param jobs the timers, sockets, path units and cron files that run only on the active node
  * @param compare the paths that should be equal on both hosts
+ * @param local the paths of which each host keeps its own
  */
 public record InstanceConfiguration(
         InstanceName name,
@@ -52,7 +54,8 @@ public record InstanceConfiguration(
         Publication publish,
         DuringMove duringMove,
         List<String> jobs,
-        List<String> compare) {
+        List<String> compare,
+        List<String> local) {
 
     /** Creates an instance with the defaults for the remaining keys. */
     public InstanceConfiguration(
@@ -81,6 +84,7 @@ public record InstanceConfiguration(
                 Publication.NONE,
                 DuringMove.HOLD,
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -93,6 +97,7 @@ public record InstanceConfiguration(
         files = List.copyOf(files);
         jobs = List.copyOf(jobs);
         compare = List.copyOf(compare);
+        local = List.copyOf(local);
     }
 
     /** Returns the units of its systemd services, in start order. */
@@ -103,8 +108,17 @@ public record InstanceConfiguration(
                 .toList();
     }
 
-    public List<String> timerJobs() {
+    /** Returns the jobs that are units: timers, sockets and paths. */
+    public List<String> unitJobs() {
         return jobs.stream().filter(job -> !job.startsWith("/")).toList();
+    }
+
+    /** Returns the replicated paths outside the node's data directory. */
+    public List<String> absoluteFiles() {
+        return files.stream()
+                .map(DirectoryConfiguration::path)
+                .filter(path -> path.startsWith("/"))
+                .toList();
     }
 
     public List<String> cronJobs() {
@@ -169,7 +183,8 @@ public record InstanceConfiguration(
                 publish,
                 duringMove,
                 jobs,
-                compare);
+                compare,
+                local);
     }
 
     /** Returns whether the instance is standalone. */
@@ -197,7 +212,8 @@ public record InstanceConfiguration(
                 publish.on(pair),
                 duringMove,
                 jobs,
-                compare);
+                compare,
+                local);
     }
 
     /** Returns the other node of the pair; the same one where there is no other. */

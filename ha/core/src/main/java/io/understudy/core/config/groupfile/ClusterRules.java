@@ -15,6 +15,7 @@ import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.publish.Publication;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +33,7 @@ import java.util.stream.Collectors;
 final class ClusterRules {
 
     /** Each has a thread and a connection. */
-    private static final int MOST_DIRECTORIES = 32;
+    private static final int MOST_DIRECTORIES = 128;
 
     private final List<Located<GroupConfiguration>> groups;
     private final List<Place> places = new ArrayList<>();

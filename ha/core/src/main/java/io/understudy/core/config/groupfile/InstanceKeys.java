@@ -23,6 +23,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.text.Phrase;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,10 +44,10 @@ final class InstanceKeys {
 
     private static final ValueType<List<String>> JOBS =
             textsMatching(
-                    "\\w[\\w:.@\\\\-]*\\.timer|/etc/cron\\.(d|hourly|daily|weekly|monthly)/\\w[\\w.-]*",
+                    "\\w[\\w:.@\\\\-]*\\.(timer|socket|path)|/(etc/cron\\.(d|hourly|daily|weekly|monthly)|var/spool/cron(/crontabs)?)/\\w[\\w.-]*",
                     Phrase.of("write-or", "NAME.timer", "/etc/cron.d/NAME"));
 
-    private static final ValueType<List<String>> COMPARED =
+    private static final ValueType<List<String>> HOST_PATHS =
             textsMatching(
                     "(?!/(proc|sys|dev)\\b)(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+)+/?",
                     Phrase.of("write-like", "/PATH", "/etc/apache2"));
@@ -190,10 +191,13 @@ final class InstanceKeys {
                 duringMove,
                 keys.rare("jobs", JOBS, List.of(), i -> i.jobs())
                         .describe(
-                                "timers and cron files that [run only on the active node](../operate/protect-application.md#units-and-jobs)"),
-                keys.rare("compare", COMPARED, List.of(), i -> i.compare())
+                                "timers, sockets, path units, cron files and crontabs that [run only on the active node](../operate/protect-application.md#units-and-jobs)"),
+                keys.rare("compare", HOST_PATHS, List.of(), i -> i.compare())
                         .describe(
-                                "paths that [should be equal on both hosts](../operate/protect-application.md#differences-between-the-hosts)"));
+                                "paths that [should be equal on both hosts](../operate/protect-application.md#differences-between-the-hosts)"),
+                keys.rare("local", HOST_PATHS, List.of(), i -> i.local())
+                        .describe(
+                                "paths that [each host keeps for itself](../operate/protect-application.md#every-path-is-accounted-for)"));
     }
 
     private static ValueType<List<String>> textsMatching(String pattern, Phrase next) {

@@ -7,6 +7,34 @@ import java.util.Optional;
 /** The health check of a service. */
 public sealed interface Probe {
 
+    /** How often a systemd unit is probed by default. Its process is watched more often. */
+    Duration UNIT_INTERVAL = Duration.ofSeconds(5);
+
+    /** A protocol whose request and answer are built in. */
+    enum Preset {
+        SMTP,
+        IMAP,
+        DNS,
+        LDAP,
+        REDIS,
+        MQTT
+    }
+
+    /**
+     * A request is answered over TCP or UDP.
+     *
+     * @param send the request, with the escapes of {@link EscapedBytes}; a server may speak first
+     * @param expect what the answer contains, written likewise; empty for any answer
+     * @param preset replaces both
+     */
+    record Exchange(
+            Tcp target,
+            boolean udp,
+            Optional<String> send,
+            Optional<String> expect,
+            Optional<Preset> preset)
+            implements Probe {}
+
     /** A TCP connection to {@code host:port} opens. */
     record Tcp(String host, int port) implements Probe {}
 

@@ -6,11 +6,13 @@ import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.text.Phrase;
+
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +30,14 @@ public final class ProbeKeys {
 
     private static final ValueType<Probe.Tcp> TCP =
             ValueType.TEXT.to(ProbeKeys::tcp, Phrase.of("write-host-port"), ProbeKeys::written);
+    private static final ValueType<String> BYTES =
+            ValueType.TEXT
+                    .where(
+                            text -> EscapedBytes.parse(text).isPresent(),
+                            Phrase.of("probe.write-escapes"))
+                    .called("a string, with `\\r`, `\\n`, `\\t`, `\\xHH` and `\\\\`");
+    private static final ValueType<Probe.Preset> PRESET = ValueType.word(Probe.Preset.class);
+    private static final Set<String> DETAILS = Set.of("send", "expect", "preset");
     private static final ValueType<Probe.Http> HTTP =
             ValueType.TEXT
                     .checked(ProbeKeys::checkHttp)
@@ -66,8 +76,8 @@ public final class ProbeKeys {
             return Optional.empty();
         }
         Section section = service.section(key).orElseThrow();
-        Optional<Probe> probe = Keys.read(section, ProbeKeys::probe, (s, p) -> {});
-        if (forms.size() != (forms.containsKey("expect") ? 2 : 1)) {
+        Optional<Probe> probe = Keys.read(section, ProbeKeys::probe, ProbeKeys::checkExchange);
+        if (forms.keySet().stream().filter(name -> !DETAILS.contains(name)).count() != 1) {
             service.report(
                     key, Phrase.of("has-keys", forms.size()), Phrase.of("write-one-of", FORMS));
         }
@@ -78,8 +88,12 @@ public final class ProbeKeys {
     public static Probe probe(Keys<Probe> keys) {
         List<Optional<? extends Probe>> forms =
                 List.of(
-                        keys.optional("tcp", TCP, only(Probe.Tcp.class))
-                                .describe("a connection opens"),
+                        keys.optional("tcp", TCP, probe -> target(probe, false))
+                                .describe(
+                                        "a connection opens; with `send`, `expect` or `preset`, it is answered"),
+                        keys.optional("udp", TCP, probe -> target(probe, true))
+                                .describe(
+                                        "a datagram is answered; needs `send`, or the preset `dns`"),
                         keys.optional("http", HTTP, only(Probe.Http.class))
                                 .describe("a GET answers with a status from 200 to 399"),
                         keys.optional("command", COMMAND, only(Probe.Command.class))
@@ -89,6 +103,13 @@ public final class ProbeKeys {
                         keys.optional("volume", VOLUME, only(Probe.Volume.class))
                                 .describe("a file can be written and forced to the disk"));
         Optional<? extends Probe> written = forms.stream().flatMap(Optional::stream).findFirst();
+        Function<Probe, Optional<Probe.Exchange>> exchange = only(Probe.Exchange.class);
+        Optional<String> send =
+                keys.optional(
+                                "send",
+                                BYTES,
+                                probe -> exchange.apply(probe).flatMap(Probe.Exchange::send))
+                        .describe("with `tcp` or `udp`: the request");
         Optional<String> expect =
                 keys.optional(
                                 "expect",
@@ -96,16 +117,71 @@ public final class ProbeKeys {
                                 probe ->
                                         only(Probe.Http.class)
                                                 .apply(probe)
-                                                .flatMap(Probe.Http::expect))
+                                                .flatMap(Probe.Http::expect)
+                                                .or(
+                                                        () ->
+                                                                exchange.apply(probe)
+                                                                        .flatMap(
+                                                                                Probe.Exchange
+                                                                                        ::expect)))
                         .describe(
-                                "with `http`: text that the first MiB of the answer must contain");
+                                "what the first MiB of the answer must contain; with `tcp` or `udp`, written as `send` is");
+        Optional<Probe.Preset> preset =
+                keys.optional(
+                                "preset",
+                                PRESET,
+                                probe -> exchange.apply(probe).flatMap(Probe.Exchange::preset))
+                        .describe("with `tcp` or `udp`: a built-in request and answer");
+        if (written.orElse(null) instanceof Probe.Tcp target) {
+            boolean udp = forms.get(1).isPresent();
+            boolean plain = !udp && send.isEmpty() && expect.isEmpty() && preset.isEmpty();
+            return plain ? target : new Probe.Exchange(target, udp, send, expect, preset);
+        }
+        if (written.isPresent()) {
+            DETAILS.stream()
+                    .sorted()
+                    .filter(key -> !(key.equals("expect") && written.get() instanceof Probe.Http))
+                    .forEach(
+                            key ->
+                                    keys.refuse(
+                                            key,
+                                            Phrase.of("probe.no-such-detail"),
+                                            Phrase.of("remove")));
+        }
         if (written.orElse(null) instanceof Probe.Http http) {
             return new Probe.Http(http.url(), expect);
         }
-        if (written.isPresent()) {
-            keys.refuse("expect", Phrase.of("probe.expect-needs-http"), Phrase.of("remove"));
-        }
         return written.isPresent() ? written.get() : new Probe.Alive();
+    }
+
+    private static Optional<Probe.Tcp> target(Probe probe, boolean udp) {
+        return probe instanceof Probe.Exchange exchange
+                ? Optional.of(exchange.target()).filter(any -> exchange.udp() == udp)
+                : only(Probe.Tcp.class).apply(probe).filter(any -> !udp);
+    }
+
+    private static void checkExchange(Section section, Probe probe) {
+        if (probe instanceof Probe.Exchange exchange) {
+            if (exchange.expect().filter(text -> EscapedBytes.parse(text).isEmpty()).isPresent()) {
+                section.report(
+                        "expect",
+                        Phrase.of("is", exchange.expect().get()),
+                        Phrase.of("probe.write-escapes"));
+            }
+            if (exchange.preset().isPresent() && (section.has("send") || section.has("expect"))) {
+                section.report(
+                        "preset",
+                        Phrase.of("no-meaning-with", "send, expect"),
+                        Phrase.of("remove"));
+            } else if (exchange.udp()
+                    && !section.has("send")
+                    && !exchange.preset().equals(Optional.of(Probe.Preset.DNS))) {
+                section.report(
+                        "send",
+                        Phrase.of("missing"),
+                        Phrase.of("write-or", "send: TEXT", "preset: dns"));
+            }
+        }
     }
 
     private static <P extends Probe> Function<Probe, Optional<P>> only(Class<P> form) {

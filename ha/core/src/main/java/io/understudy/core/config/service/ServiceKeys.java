@@ -12,6 +12,7 @@ import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.core.timing.Timers;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -93,7 +94,9 @@ public final class ServiceKeys {
                                 "how long it may be down before that");
         Optional<Duration> interval =
                 keys.optional("interval", INTERVAL, s -> s.interval())
-                        .describe("the group's `probe-interval`", "how often it is checked");
+                        .describe(
+                                "the group's `probe-interval`; 5s for the probe of a unit",
+                                "how often it is checked");
         Predicate<Integer> written = restarts -> kind.isStarted();
         int restarts =
                 keys.optional("restarts", RESTARTS, s -> Optional.of(s.restarts()).filter(written))
