@@ -3,22 +3,22 @@ package io.understudy.systemtests;
 import static io.understudy.systemtests.BareHosts.CLIENT;
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Debian 13's packages on one booted pair: each is filled with data, protected with one command,
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 @Tag("release")
 @Order(281)
-class ApplicationProfilesIT {
+class ApplicationProfilesIT extends ApplicationPair {
 
     private static final String API =
             "curl -fsS --max-time 20 'http://%s/mediawiki/api.php?format=json' ";
@@ -41,17 +41,13 @@ class ApplicationProfilesIT {
     /** The DHCP clients' addresses, by client number. */
     private final List<String> leases = new ArrayList<>();
 
-    private BareHosts hosts;
-    private GuidePair pair;
-
     @Test
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void applicationsAreProtectedAndSurviveAdministrationAndPowerLoss() throws Exception {
         BareHosts.obstacle().ifPresent(Assumptions::abort);
         try (BareHosts made = BareHosts.makeClient()) {
             hosts = made;
-            pair = GuidePair.on(hosts);
-            installApplications();
+            bootAndRun(script("install.sh"));
             fillWithData();
             pairHosts();
             obstaclesAreListedTogether();
@@ -70,67 +66,8 @@ class ApplicationProfilesIT {
         }
     }
 
-    /** Types a command that may take minutes. */
-    private String run(String host, String lines) {
-        Command result = attempt(host, lines);
-        assertEquals(0, result.status(), () -> host + ": " + lines + "\n" + result.output());
-        return result.output().strip();
-    }
-
-    /** Types a command, and repeats it once if a busy standby answered its address check late. */
-    private Command attempt(String host, String lines) {
-        Command result = hosts.at(host).type(lines, Duration.ofMinutes(12));
-        if (result.status() == 1
-                && lines.contains(" --address ")
-                && result.output().replaceAll("\\s+", " ").contains("beta could not be checked")) {
-            System.out.println("Repeating '" + lines + "' after:\n" + result.output());
-            return hosts.at(host).type(lines, Duration.ofMinutes(12));
-        }
-        return result;
-    }
-
-    private void onBoth(String lines) {
-        CompletableFuture<String> other = CompletableFuture.supplyAsync(() -> run(BETA, lines));
-        run(ALPHA, lines);
-        other.join();
-    }
-
-    private static String script(String name) {
-        return "sh "
-                + BuiltPackages.checkout()
-                        .resolve("tests/system/src/test/resources/applications/" + name);
-    }
-
-    private static void assertContains(String text, String... parts) {
-        for (String part : parts) {
-            assertTrue(
-                    text.replaceAll("\\s+", " ").contains(part),
-                    () -> part + " is missing in:\n" + text);
-        }
-    }
-
     private String refused(String lines) {
-        Command result = attempt(ALPHA, lines);
-        assertEquals(1, result.status(), result.output());
-        return result.output();
-    }
-
-    private void await(String host, String lines) {
-        run(host, "for i in $(seq 80); do if " + lines + "; then exit; fi; sleep 2; done; exit 1");
-    }
-
-    private void awaitStandby(String host) {
-        await(
-                host,
-                GuidePair.curl(host, "cluster")
-                        + " | grep promotable | grep -qv '\"promotable\":false'");
-    }
-
-    private void installApplications() throws IOException {
-        for (String node : Layout.NODES) {
-            hosts.newServer(node, "13").powerOn();
-        }
-        onBoth(script("install.sh"));
+        return refused(ALPHA, lines);
     }
 
     private void fillWithData() {
@@ -169,17 +106,6 @@ class ApplicationProfilesIT {
                         .formatted(hosts.lab().device(CLIENT), client));
     }
 
-    private void pairHosts() throws IOException, InterruptedException {
-        for (String node : Layout.NODES) {
-            hosts.download(node, BuiltPackages.debs());
-        }
-        onBoth("apt install -y --no-install-recommends /tmp/understudy_*.deb; sync");
-        pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
-        pair.typeSetup(BETA, "understudy join CODE");
-        pair.awaitSetup();
-        await(ALPHA, GuidePair.curl(ALPHA, "cluster") + " | grep -q '\"redundant\":true'");
-    }
-
     private void obstaclesAreListedTogether() {
         assertContains(
                 refused("understudy protect mediawki --address 10.77.0.4/24 --yes"),
@@ -203,7 +129,7 @@ class ApplicationProfilesIT {
     private void aFailedStartIsUndone() {
         onBoth(script("own-units.sh"));
         assertContains(
-                refused("understudy protect fragile --yes"),
+                refused("understudy protect fragile --database none --yes"),
                 "StateDirectory",
                 "run on alpha as before");
         run(
@@ -234,13 +160,15 @@ class ApplicationProfilesIT {
 
     private void protectOtherUnits() {
         assertContains(
-                run(ALPHA, "understudy protect mosquitto --address 10.77.0.102/24 --yes"),
+                run(
+                        ALPHA,
+                        "echo 'autosave_interval 1' >/etc/mosquitto/conf.d/save.conf; understudy protect mosquitto --address 10.77.0.102/24 --yes"),
                 "/etc/mosquitto",
                 "/var/lib/mosquitto",
                 "tcp: 127.0.0.1:1883");
         run(
                 ALPHA,
-                "understudy protect worker --job report.timer --job /etc/cron.d/minute --yes; understudy protect limited --name worker --yes");
+                "understudy protect worker --job report.timer --job /etc/cron.d/minute --database none --yes; understudy protect limited --name worker --database none --yes");
         onBoth("rm -f /var/log/worker /var/log/report /var/log/minute");
     }
 
@@ -397,7 +325,7 @@ class ApplicationProfilesIT {
                 "systemctl is-active mariadb; systemctl is-enabled apache2; test -f /etc/cron.d/cacti -a ! -h /etc/cron.d/cacti");
         await(
                 BETA,
-                "! systemctl is-enabled apache2 && systemctl start apache2 && systemctl is-active apache2");
+                "test -f /etc/cron.d/cacti.disabled && ! systemctl is-enabled apache2 && systemctl start apache2 && systemctl is-active apache2");
         onBoth("systemctl disable --now apache2; systemctl stop zabbix-server mediawiki-jobrunner");
     }
 
@@ -415,7 +343,7 @@ class ApplicationProfilesIT {
                 "systemctl enable --now kea-dhcp4-server");
         run(
                 BETA,
-                "systemctl start kea-dhcp4-server; test -f /etc/cron.d/minute -a ! -h /etc/cron.d/minute");
+                "systemctl start kea-dhcp4-server; test -f /etc/cron.d/minute.disabled -a ! -h /etc/cron.d/minute");
         clientsKeepTheirAddresses();
     }
 }

@@ -34,7 +34,8 @@ final class SystemdHost implements Closeable {
     private static final String NSPAWN =
             "env SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 systemd-nspawn --boot --quiet --keep-unit"
                     + " --register=no --console=read-only --resolv-conf=off --link-journal=no"
-                    + " --private-network";
+                    + " --private-network --system-call-filter=fanotify_init"
+                    + " --system-call-filter=fanotify_mark";
 
     /** Where it would find units that are none of the test's business. */
     private static final List<String> HIDDEN =
