@@ -42,7 +42,7 @@ ns A 10.77.0.1
 END
     chown bind /var/lib/bind/example.org
     cat >>/etc/bind/named.conf.local <<'END'
-zone "example.org" { type primary; file "/var/lib/bind/example.org"; allow-update { any; }; dnssec-policy default; };
+zone "example.org" { type primary; file "/var/lib/bind/example.org"; allow-update { any; }; allow-transfer { any; }; dnssec-policy default; };
 END
     sed -i 's/dnssec-validation auto/dnssec-validation no; recursion no/' /etc/bind/named.conf.options
 

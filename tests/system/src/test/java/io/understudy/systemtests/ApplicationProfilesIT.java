@@ -145,7 +145,9 @@ class ApplicationProfilesIT extends ApplicationPair {
         // The job runner may be between two runs after the restart of its database.
         run(ALPHA, "systemctl restart mediawiki-jobrunner");
         assertContains(
-                run(ALPHA, "understudy protect mediawiki --address 10.77.0.100/24 --yes"),
+                run(
+                        ALPHA,
+                        "understudy protect mediawiki --address 10.77.0.100/24 --copy all --yes"),
                 "added to the instance web");
         // As the manual warns, Zabbix exits if it reconnects while MariaDB is still read-only.
         await(ALPHA, "systemctl start zabbix-server && ss -Hltn sport 10051 | grep -q .");
@@ -154,7 +156,7 @@ class ApplicationProfilesIT extends ApplicationPair {
                 "zabbix-server.service is connected to it");
         assertContains(
                 run(ALPHA, "understudy protect kea --address 10.77.0.101/24 --yes"),
-                "kea-leases4.csv is a database in a file");
+                "The mirror takes 1 GiB");
         assertContains(run(ALPHA, "understudy protect kea --yes"), "already protected");
     }
 
@@ -239,7 +241,7 @@ class ApplicationProfilesIT extends ApplicationPair {
         edit(WIKI, "Protected");
         upload("Sent");
         newClientGetsAFreeAddress();
-        run(ALPHA, "understudy instance sync-files web; understudy instance sync-files kea");
+        run(ALPHA, "understudy instance sync-files web");
         // Keeps the next upload from being sent.
         run(BETA, "mv /var/lib/mediawiki/images/.understudy /var/lib/marker");
         upload("Unsent");
@@ -337,13 +339,17 @@ class ApplicationProfilesIT extends ApplicationPair {
         await(CLIENT, "curl -fsS --max-time 2 http://10.77.0.100/hello.txt | grep Hello");
     }
 
-    private void removalLeavesUnitsThatStart() {
-        assertContains(
-                run(BETA, "apt-get -y remove understudy"),
-                "systemctl enable --now kea-dhcp4-server");
+    private void removalLeavesUnitsThatStart() throws IOException {
+        assertContains(attempt(BETA, "apt-get -y remove understudy").output(), "is in a mirror");
+        hosts.server(ALPHA).powerOn();
+        awaitStandby(BETA);
+        for (String instance : List.of("kea", "mosquitto", "nginx")) {
+            run(BETA, "understudy instance unprotect " + instance + " --yes");
+        }
+        assertContains(run(BETA, "apt-get -y remove understudy"), "systemctl enable --now worker");
         run(
                 BETA,
-                "systemctl start kea-dhcp4-server; test -f /etc/cron.d/minute.disabled -a ! -h /etc/cron.d/minute");
+                "systemctl start worker; test -f /etc/cron.d/minute.disabled -a ! -h /etc/cron.d/minute");
         clientsKeepTheirAddresses();
     }
 }

@@ -214,9 +214,7 @@ class ServerProfilesIT extends ApplicationPair {
         onBoth("rm -f /var/log/queue /var/log/intake");
         run(BETA, "systemctl start desk desk.socket intake.path queue");
         run(ALPHA, "echo >/var/lib/desk/intake");
-        await(
-                BETA,
-                "grep 'desk, the desk, 100%' /var/lib/desk/cron && test -e /var/lib/desk/intake");
+        await(ALPHA, "grep 'desk, the desk, 100%' /var/lib/desk/cron");
         run(ALPHA, "test -s /var/log/intake -a -s /var/log/queue");
         run(
                 BETA,
@@ -233,7 +231,6 @@ class ServerProfilesIT extends ApplicationPair {
                 run(ALPHA, "understudy alarms"), "understudy protect desk --path /srv/exports");
         assertContains(refused(ALPHA, "understudy switchover desk"), "/srv/exports");
         run(ALPHA, "understudy protect desk --path /srv/exports --yes");
-        await(BETA, "grep exported /srv/exports/note");
         await(ALPHA, "! " + GuidePair.curl(ALPHA, "alarms") + " | grep DATA_NOT_REPLICATED");
     }
 
@@ -241,7 +238,7 @@ class ServerProfilesIT extends ApplicationPair {
         run(
                 ALPHA,
                 "echo 15 >/var/lib/desk/seconds; echo saved >/run/note; systemctl kill --kill-whom=main -s USR1 desk; understudy switchover desk");
-        run(BETA, "grep saved /var/lib/desk/note");
+        run(BETA, "grep saved /var/lib/desk/note; grep exported /srv/exports/note");
         assertEquals("", run(ALPHA, "pgrep -u desk || true"));
         onBoth("sed -i s/=infinity/=2/ /etc/systemd/system/desk.service; systemctl daemon-reload");
         awaitStandby(BETA);

@@ -138,7 +138,7 @@ public final class Packages {
     public static List<String> contents(Collection<String> names) throws IOException {
         return query(
                 (isDebian() ? "dpkg-query -L" : "rpm -ql")
-                        + " -- \"$@\" | grep -E '^/(etc|etc/[^/]+|var/(lib|spool|cache)|(usr/)?lib/systemd/system)/[^/]+$'",
+                        + " -- \"$@\" | grep -E '^/(etc|etc/[^/]+|var/(lib|spool|cache)|(usr/)?lib/systemd/system)/[^/]+$|^/usr/sbin/sendmail$'",
                 names);
     }
 
