@@ -18,6 +18,7 @@ Packager: @PACKAGER@
 AutoReqProv: no
 @UNLESS:runtime@Requires: (jre-21-headless or jre-17-headless or jre-25-headless)
 Requires: glibc >= 2.27, libstdc++, tzdata, util-linux
+Recommends: e2fsprogs
 Requires(post): coreutils, findutils, grep, sed
 Requires(preun): coreutils
 Conflicts: @OTHER@

@@ -129,7 +129,7 @@ async function advance() {
   const chosen = [checked.home, checked.kind, checked.unit].join();
   if (model.discovered !== chosen) {
     model.discovered = chosen;
-    plan.directories = valuesOf(result.preview, "files").join("\n");
+    plan.directories = [...valuesOf(result.preview, "mirror"), ...valuesOf(result.preview, "files")].join("\n");
   }
   // The preview must show what will be applied, so an edit during the check needs another check.
   return step === "data" && result.errors.length === 0 && Object.keys(plan).every((name) => plan[name] === checked[name]) ? "review" : "data";

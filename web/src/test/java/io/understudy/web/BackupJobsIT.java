@@ -36,14 +36,26 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.storage.postgresql.PostgresBinaries;
 import io.understudy.storage.postgresql.PostgresReplica;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.testsupport.FreePorts;
+
 import jakarta.batch.operations.JobOperator;
 import jakarta.batch.runtime.BatchRuntime;
 import jakarta.batch.runtime.BatchStatus;
 import jakarta.batch.runtime.JobExecution;
 import jakarta.batch.runtime.StepExecution;
 import jakarta.inject.Inject;
+
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.junit5.ArquillianExtension;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.importer.ZipImporter;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
 import java.io.File;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -66,15 +78,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jboss.arquillian.container.test.api.Deployment;
-import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.shrinkwrap.api.ShrinkWrap;
-import org.jboss.shrinkwrap.api.importer.ZipImporter;
-import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Each backup job in Payara's batch runtime, with a step that fails the first time. */
 @ExtendWith(ArquillianExtension.class)
@@ -225,7 +228,7 @@ class BackupJobsIT {
                         .orThrow();
         BackupTestNode alpha = cluster(shared);
         ClusterBackups backups = alpha.backups;
-        Replica live = postgres(alpha.access);
+        DatabaseReplica live = postgres(alpha.access);
         live.primary(new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
         shared.database = Optional.of(live.backups());
         shared.contents =
@@ -259,7 +262,7 @@ class BackupJobsIT {
         assertEquals(1, update(live, "DELETE FROM flow"));
     }
 
-    private Replica postgres(NodeAccess node) throws Exception {
+    private DatabaseReplica postgres(NodeAccess node) throws Exception {
         Files.setPosixFilePermissions(directory(), PosixFilePermissions.fromString("rwxr-xr-x"));
         DatabasePlace place =
                 new DatabasePlace(
@@ -279,7 +282,7 @@ class BackupJobsIT {
                         EnclosureMaker.marks("test", node.data()));
         ExecutorService workers = Executors.newCachedThreadPool();
         opened.push(workers::shutdownNow);
-        Replica replica =
+        DatabaseReplica replica =
                 keep(
                         new PostgresReplica(
                                 place,
@@ -292,7 +295,7 @@ class BackupJobsIT {
         return replica;
     }
 
-    private static int update(Replica database, String sql) throws Exception {
+    private static int update(DatabaseReplica database, String sql) throws Exception {
         Properties login = new Properties();
         login.setProperty("user", "nms");
         login.setProperty(

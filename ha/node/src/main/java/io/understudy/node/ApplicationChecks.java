@@ -43,6 +43,7 @@ record ApplicationChecks(Instances instances, Recoveries recoveries, Happenings 
                 "paths",
                 PATHS_INTERVAL,
                 () -> instances.surveys().paths().check(instances.node().name()));
+        checks.register("mirrors", PATHS_INTERVAL, new MirrorChecks(instances, recoveries)::faults);
         checks.register("gates", GATE_INTERVAL, this::gates);
     }
 
@@ -93,6 +94,7 @@ record ApplicationChecks(Instances instances, Recoveries recoveries, Happenings 
                                 .onNode(self));
             }
         }
+        retireRemovedMirrors();
         releaseRemoved();
         return faults;
     }
@@ -107,6 +109,20 @@ record ApplicationChecks(Instances instances, Recoveries recoveries, Happenings 
                         "UNIT_STOPPED_ON_STANDBY",
                         "WARNING",
                         Map.of("node", settings.self().value(), "unit", unit));
+            }
+        }
+    }
+
+    /** The units get their data back before their gates are removed. */
+    private void retireRemovedMirrors() throws IOException, InterruptedException {
+        Path directory = recoveries.databaseDirectory();
+        for (Path kept :
+                Files.isDirectory(directory) ? DurableFile.list(directory) : List.<Path>of()) {
+            String name = kept.getFileName().toString();
+            if (InstanceName.isValid(name) && recoveries.isGone(InstanceName.of(name))) {
+                instances
+                        .pathMoves(InstanceName.of(name))
+                        .retire(PendingChange.keepsHere(instances.data(), name));
             }
         }
     }

@@ -17,7 +17,8 @@ import io.understudy.node.history.Moves;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.split.SplitRepository;
 import io.understudy.node.status.EventTimes;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +96,7 @@ record HistorySubsystem(
                                 .toList();
         ConnectionCheck.Counts counts =
                 (instance, database) -> {
-                    Optional<Replica> replica = recoveries.engine(instance, database);
+                    Optional<DatabaseReplica> replica = recoveries.engine(instance, database);
                     return replica.isPresent() ? replica.get().connections() : Optional.empty();
                 };
         HostHistory hosts = availability.hosts();

@@ -33,8 +33,9 @@ import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.split.LoserData;
 import io.understudy.node.status.ClusterViews;
 import io.understudy.node.task.TaskScheduler;
+import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.storage.replica.BaseBackups;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.text.Phrase;
 
 import java.nio.file.Path;
@@ -222,7 +223,7 @@ record SharedNode(
 
     @Override
     public Optional<BaseBackups> baseBackups(InstanceName instance, String database) {
-        return recoveries.engine(instance, database).map(Replica::backups);
+        return recoveries.engine(instance, database).map(DatabaseReplica::backups);
     }
 
     @Override
@@ -274,5 +275,10 @@ record SharedNode(
     public void backupVerified(
             Optional<InstanceName> instance, String backup, Optional<Phrase> problem) {
         availability.verified(instance, backup, problem);
+    }
+
+    @Override
+    public Optional<MirrorReplica> mirror(InstanceName instance) {
+        return recoveries.loop(instance).flatMap(loop -> loop.parts().mirror());
     }
 }

@@ -13,6 +13,7 @@ import io.understudy.node.split.SplitRecorder;
 import io.understudy.node.split.SplitRepository;
 import io.understudy.node.split.SplitService;
 import io.understudy.storage.data.SplitCopies;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ record SplitSubsystem(Splits service, LoserData data) {
                 new LoserData(
                         new SplitCopies(recoveries.databaseDirectory()),
                         host.served(),
-                        recoveries::engine);
+                        recoveries::replica);
         SplitEvents events =
                 (code, severity, details) ->
                         history.events().append(Optional.empty(), code, severity, details);

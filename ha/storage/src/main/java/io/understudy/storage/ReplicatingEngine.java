@@ -5,10 +5,11 @@ import io.understudy.host.child.Children;
 import io.understudy.storage.adoption.ServerKind;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
+
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -30,7 +31,7 @@ public interface ReplicatingEngine extends StorageEngine, ServerKind {
             LongSupplier nanos) {}
 
     /** Reads what is on disk of this node's copy; starts and changes nothing. */
-    Replica replica(DatabasePlace place, Context context) throws DatabaseException;
+    DatabaseReplica replica(DatabasePlace place, Context context) throws DatabaseException;
 
     /** Prepares the restore of a backup beside this node's copy; changes nothing yet. */
     RestoredCopy restoredCopy(DatabasePlace place, RestoreOptions options)

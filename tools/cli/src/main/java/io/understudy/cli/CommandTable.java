@@ -31,6 +31,7 @@ import io.understudy.cli.backup.RecoverCommand;
 import io.understudy.cli.backup.ReplaceLiveCommand;
 import io.understudy.cli.backup.RestoreClusterCommand;
 import io.understudy.cli.backup.RestoreDatabaseCommand;
+import io.understudy.cli.backup.RestoreFilesCommand;
 import io.understudy.cli.backup.ScheduleBackupCommand;
 import io.understudy.cli.backup.VerifyBackupCommand;
 import io.understudy.cli.certificate.CertificateCommands;
@@ -95,6 +96,7 @@ import io.understudy.cli.split.SplitCommands;
 import io.understudy.cli.support.SupportCommand;
 import io.understudy.cli.witness.WitnessCommands;
 import io.understudy.core.view.SavedInfos;
+
 import java.util.function.Function;
 
 /** Every command with its path, in the order of the help. */
@@ -217,6 +219,7 @@ final class CommandTable {
         tree.add("backup create", CreateBackupCommand::new);
         tree.add("backup verify", VerifyBackupCommand::new);
         tree.add("backup export", ExportDatabaseCommand::new);
+        tree.add("backup restore-files", RestoreFilesCommand::new);
         tree.add("backup open", RestoreDatabaseCommand::new);
         tree.add("backup restore-cluster", RestoreClusterCommand::new);
         tree.add("backup standby", GROUP);

@@ -6,6 +6,7 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.storage.snapshot.DatabaseFileName;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,9 +19,12 @@ import java.util.stream.Stream;
 public record Store(String instance, String name) {
     /** Returns all stores of an instance: replicated databases, directories, cold databases. */
     public static List<Store> of(InstanceConfiguration instance) {
-        return Stream.concat(
-                        instance.replicatedStores().stream(),
+        return Stream.of(
+                        instance.databases().stream().map(DatabaseConfiguration::name),
+                        instance.directories().stream()
+                                .map(one -> DirectoryConfiguration.STORE_PREFIX + one.path()),
                         cold(instance).map(ColdDatabase::name))
+                .flatMap(names -> names)
                 .map(name -> new Store(instance.name().value(), name))
                 .toList();
     }
@@ -40,7 +44,7 @@ public record Store(String instance, String name) {
     }
 
     public Optional<DirectoryConfiguration> asDirectory(InstanceConfiguration in) {
-        return in.files().stream()
+        return in.directories().stream()
                 .filter(
                         directory ->
                                 name.equals(DirectoryConfiguration.STORE_PREFIX + directory.path()))

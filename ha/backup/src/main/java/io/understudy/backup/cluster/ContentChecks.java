@@ -15,6 +15,7 @@ import io.understudy.storage.compare.Fingerprints;
 import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -122,7 +123,12 @@ final class ContentChecks {
                                                                         checked)));
             }
         }
-        results.keySet().retainAll(new Stores(node).all());
+        results.keySet()
+                .retainAll(
+                        new Stores(node)
+                                .instances().stream()
+                                        .flatMap(one -> Stores.compared(one).stream())
+                                        .toList());
         return results;
     }
 

@@ -18,6 +18,7 @@ import io.understudy.storage.snapshot.Dump;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -50,8 +51,9 @@ final class StoreSource {
      * On the wire.
      *
      * @param archive the name of a scheduled archive; else null
+     * @param moment the same for the stores of one archive
      */
-    record Wanted(String instance, String name, String archive) {}
+    record Wanted(String instance, String name, String archive, String moment) {}
 
     StoreSource(NodeAccess node, LogShipper logs) {
         this.node = node;
@@ -100,7 +102,8 @@ final class StoreSource {
                 new Wanted(
                         store.instance(),
                         store.name(),
-                        archive.scheduled() ? archive.toString() : null);
+                        archive.scheduled() ? archive.toString() : null,
+                        archive.toString());
         NodeName active = active(store);
         if (active.equals(node.node().name())) {
             copyHere(wanted, out);
@@ -125,7 +128,7 @@ final class StoreSource {
         Optional<ArchiveName> archive =
                 Optional.ofNullable(wanted.archive()).flatMap(ArchiveName::parse);
         if (store.asReplicated(instance).isEmpty()) {
-            copyWhileServed(store, instance, out);
+            copyWhileServed(store, instance, wanted.moment(), out);
         } else if (archive.isPresent()) {
             logs.asBase(store, archive.get(), out, stream -> copyReplicated(store, stream));
         } else {
@@ -144,13 +147,14 @@ final class StoreSource {
     }
 
     /** After a move, this node's files and cold databases are being replaced by the other's. */
-    private void copyWhileServed(Store store, InstanceConfiguration instance, OutputStream out)
+    private void copyWhileServed(
+            Store store, InstanceConfiguration instance, String moment, OutputStream out)
             throws IOException {
         long epoch = node.epoch(instance.name());
         try {
             Optional<DirectoryConfiguration> directory = store.asDirectory(instance);
             if (directory.isPresent()) {
-                new DirectoryBackup(node.data(), directory.get(), node.wall()).write(out);
+                copyDirectory(store, directory.get(), instance, moment, out);
             } else {
                 dump(store.asCold(instance).orElseThrow(), out);
             }
@@ -159,6 +163,30 @@ final class StoreSource {
         }
         if (!node.serves(instance.name()) || node.epoch(instance.name()) != epoch) {
             throw Stores.notServed(store);
+        }
+    }
+
+    /** All directories of a mirror come from one snapshot. */
+    private void copyDirectory(
+            Store store,
+            DirectoryConfiguration directory,
+            InstanceConfiguration instance,
+            String moment,
+            OutputStream out)
+            throws IOException {
+        DirectoryBackup backup = new DirectoryBackup(node.data(), directory, node.wall());
+        if (!instance.mirroredPaths().contains(directory.path())) {
+            backup.write(out);
+            return;
+        }
+        try {
+            node.mirror(instance.name())
+                    .orElseThrow(() -> Stores.notServed(store))
+                    .readSnapshot(
+                            moment,
+                            places -> backup.writeFrom(places.apply(directory.path()), out));
+        } catch (InterruptedException e) {
+            throw BackupException.interrupted();
         }
     }
 

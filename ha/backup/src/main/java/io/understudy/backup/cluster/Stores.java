@@ -6,6 +6,7 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.view.ClusterBackupView.StoreKind;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.Phrase;
+
 import java.util.List;
 
 /** The databases and directories of the configuration in force. */
@@ -25,9 +26,19 @@ record Stores(NodeAccess node) {
         return instances().stream().flatMap(instance -> Store.of(instance).stream()).toList();
     }
 
+    /** Returns what the content check compares: a mirror as a whole. */
+    static List<Store> compared(InstanceConfiguration instance) {
+        return instance.replicatedStores().stream()
+                .map(name -> new Store(instance.name().value(), name))
+                .toList();
+    }
+
     InstanceConfiguration instanceOf(Store store) throws BackupException {
         return instances().stream()
-                .filter(instance -> Store.of(instance).contains(store))
+                .filter(
+                        instance ->
+                                Store.of(instance).contains(store)
+                                        || compared(instance).contains(store))
                 .findFirst()
                 .orElseThrow(() -> notServed(store));
     }

@@ -76,9 +76,9 @@ public final class FileEvents implements AutoCloseable {
 
     /** Watches the disks that are mounted now, also for files that are opened if {@code opens}. */
     public synchronized void watch(boolean opens) throws IOException {
-        for (Mounts.Mount mount : Mounts.read().all()) {
-            if (mount.isOnDisk() && !closed) {
-                String point = mount.point().toString();
+        for (Path disk : Mounts.read().disks()) {
+            if (!closed) {
+                String point = disk.toString();
                 long mask = FAN_CLOSE_WRITE | (opens ? FAN_OPEN : 0);
                 if (Libc.C.fanotify_mark(
                                         group,

@@ -41,7 +41,21 @@ interface Libc extends Library {
 
     NativeLong read(int descriptor, byte[] buffer, NativeLong size);
 
+    int open(String path, int flags);
+
     int close(int descriptor);
+
+    int ioctl(int descriptor, NativeLong request, int[] argument);
+
+    int syncfs(int descriptor);
+
+    int statvfs(String path, long[] result);
+
+    int mount(String source, String target, String type, NativeLong flags, String options);
+
+    int umount2(String target, int flags);
+
+    long syscall(long number, Object... arguments);
 
     String strerror(int number);
 

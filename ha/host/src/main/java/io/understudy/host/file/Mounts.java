@@ -7,9 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The file systems that are mounted for this process; see proc(5). */
 public record Mounts(List<Mount> all) {
+
+    /** Where the images of mirrors are mounted. */
+    public static final Path OF_MIRRORS = Path.of("/run/understudy/mirrors");
 
     /** The types whose files are on this host's disks, unlike those in memory or on a server. */
     private static final Set<String> ON_DISK =
@@ -26,10 +30,10 @@ public record Mounts(List<Mount> all) {
                     "overlay");
 
     /** One mount. */
-    public record Mount(Path point, String type) {
+    public record Mount(String source, Path point, String type) {
 
         /** A container's overlay does not belong to the host. */
-        public boolean isOnDisk() {
+        private boolean isOnDisk() {
             return ON_DISK.contains(type) && (!type.equals("overlay") || point.getNameCount() < 2);
         }
     }
@@ -39,8 +43,27 @@ public record Mounts(List<Mount> all) {
                 new String(Files.readAllBytes(Path.of("/proc/self/mounts")), UTF_8)
                         .lines()
                         .map(line -> line.split(" ", -1))
-                        .map(words -> new Mount(Path.of(words[1].translateEscapes()), words[2]))
+                        .map(
+                                words ->
+                                        new Mount(
+                                                words[0],
+                                                Path.of(words[1].translateEscapes()),
+                                                words[2]))
                         .toList());
+    }
+
+    /** Returns the mount points of this host's own disks, without the mirrors. */
+    public List<Path> disks() {
+        Set<String> mirrors =
+                all.stream()
+                        .filter(one -> one.point().startsWith(OF_MIRRORS))
+                        .map(Mount::source)
+                        .collect(Collectors.toSet());
+        return all.stream()
+                .filter(one -> one.isOnDisk() && !mirrors.contains(one.source()))
+                .map(Mount::point)
+                .distinct()
+                .toList();
     }
 
     /** Returns whether a path is in memory or on a file server, where it needs no replication. */

@@ -6,6 +6,7 @@ import io.understudy.host.address.AddressKeeper;
 import io.understudy.host.load.HostLoad;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.Enclosure;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -150,7 +151,12 @@ final class Freezer {
 
     private void check(InstanceName instance, Frozen state, long now) {
         long age = now - state.since();
-        boolean running = state.groups().stream().anyMatch(ControlGroup::isRunning);
+        boolean running =
+                state.groups().stream()
+                        .anyMatch(
+                                state.confirmed()
+                                        ? ControlGroup::isThawed
+                                        : ControlGroup::isRunning);
         if (running && state.confirmed()) {
             kill(instance, "another program has thawed it");
         } else if (running

@@ -1,5 +1,6 @@
 package io.understudy.host.process;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.understudy.core.node.NodeName;
@@ -7,6 +8,7 @@ import io.understudy.text.PhrasedIOException;
 
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -248,10 +250,41 @@ public record ControlGroup(Path directory) implements Enclosure {
         }
     }
 
-    /** Returns whether a process lives in it that is not frozen. */
+    /**
+     * Returns whether a process lives in it that is not frozen. A thread that waits in the kernel,
+     * as for a mirror's flush, counts as frozen: it freezes before it returns.
+     */
     public boolean isRunning() {
         String events = events();
-        return events.contains("populated 1") && !events.contains("frozen 1");
+        return events.contains("populated 1")
+                && !events.contains("frozen 1")
+                && (isThawed() || hasRunnableThread());
+    }
+
+    /** Returns whether a process lives in it, and it is not asked to freeze. */
+    public boolean isThawed() {
+        return !number("cgroup.freeze", "").equals(Optional.of(1L))
+                && events().contains("populated 1");
+    }
+
+    private boolean hasRunnableThread() {
+        try (Stream<Path> files =
+                Files.find(
+                        directory,
+                        Integer.MAX_VALUE,
+                        (path, any) -> path.endsWith("cgroup.threads"))) {
+            for (Path file : files.toList()) {
+                for (String thread : Files.readAllLines(file)) {
+                    if (Files.readString(Path.of("/proc", thread, "stat"), ISO_8859_1)
+                            .matches("(?s).*\\) R [^)]*")) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        } catch (IOException | UncheckedIOException changing) {
+            return true;
+        }
     }
 
     /** A group stays frozen when its processes are killed, and the next start in it would hang. */

@@ -8,6 +8,7 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.load.HostLoad;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ public final class VolumeWatch implements AutoCloseable {
                                 volumes.watch(from(data, volume), interval(service, timers))));
             }
         }
-        if (!instance.databases().isEmpty()) {
+        if (!instance.replicas().isEmpty()) {
             entries.add(
                     new Entry(
                             ServiceFacts.DATA_VOLUME,

@@ -15,6 +15,7 @@ import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.node.task.TaskScheduler;
+import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.text.Phrase;
 
@@ -134,6 +135,11 @@ public interface NodeAccess {
 
     /** Returns what backs up a replicated database; empty if this node has none of that name. */
     Optional<BaseBackups> baseBackups(InstanceName instance, String database);
+
+    /** Returns this node's copy of an instance's mirror, if it has one. */
+    default Optional<MirrorReplica> mirror(InstanceName instance) {
+        return Optional.empty();
+    }
 
     /** Returns the stores of an instance for the content check; empty if it has no place here. */
     Optional<StandbyContents> contents(InstanceName instance);

@@ -172,7 +172,7 @@ public final class ContainerInspector {
             ContainerConfiguration container,
             List<String> declared) {
         List<Path> replicated =
-                instance.files().stream()
+                instance.directories().stream()
                         .map(directory -> data.toAbsolutePath().resolve(directory.path()))
                         .toList();
         Stream<String> mounted =

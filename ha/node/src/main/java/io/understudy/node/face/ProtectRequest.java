@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * @param units are protected with the application
  * @param local paths of which each host keeps its own
  * @param compare paths that are not replicated, but should be equal on both hosts
+ * @param mirror directories that are mirrored although they would be copied; {@code all} converts
+ *     an instance's data directories
+ * @param copy directories that are copied with a lag instead of being mirrored, or {@code all}
  * @param without units and jobs that are left out
  * @param database as in a group file, where {@code adopt} suffices for a server of the inventory;
  *     empty for none
@@ -44,6 +47,8 @@ public record ProtectRequest(
         List<String> units,
         List<String> local,
         List<String> compare,
+        List<String> mirror,
+        List<String> copy,
         List<String> without,
         Map<String, Object> database,
         String confirmed) {
@@ -52,7 +57,7 @@ public record ProtectRequest(
     public static ProtectRequest extending(String instance) {
         return new ProtectRequest(
                 instance, null, null, null, null, null, null, null, null, null, null, null, null,
-                null, null, null, null);
+                null, null, null, null, null, null);
     }
 
     /** Returns what the application is called. */

@@ -2,6 +2,7 @@ package io.understudy.node.instance;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.config.files.MirrorConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.config.service.Hook;
@@ -40,9 +41,11 @@ import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.UnitGate;
 import io.understudy.storage.backlog.StandbyBacklog;
 import io.understudy.storage.directory.ReplicatedFiles;
+import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.StaleEpochException;
 import io.understudy.storage.replica.StandbyResult;
@@ -53,6 +56,7 @@ import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,7 +91,12 @@ public final class InstanceParts implements AutoCloseable {
     private volatile InstanceConfiguration configured;
     private volatile Settings settings;
     private volatile Optional<Member> partner;
+    private final Map<String, DatabaseReplica> databases = new LinkedHashMap<>();
+    private final Optional<MirrorReplica> mirror;
+
+    /** The mirror and the databases. */
     private final Map<String, Replica> engines = new LinkedHashMap<>();
+
     private final InstanceHistory history = new InstanceHistory(engines, this::files);
     private volatile Map<String, Phrase> peerFaults = Map.of();
     private final HungPrimaries hung = new HungPrimaries();
@@ -131,8 +140,18 @@ public final class InstanceParts implements AutoCloseable {
         this.settings = settings;
         this.partner = made.partner(settings);
         for (DatabaseConfiguration database : configured.databases()) {
-            engines.put(database.name(), made.engine(this, database));
+            databases.put(database.name(), made.engine(this, database));
         }
+        this.mirror =
+                configured.mirror().isPresent()
+                        ? Optional.of(
+                                made.mirror(
+                                        this,
+                                        () -> instance().mirror().orElseThrow(),
+                                        () -> gate().stopForMove()))
+                        : Optional.empty();
+        mirror.ifPresent(one -> engines.put(MirrorConfiguration.NAME, one));
+        engines.putAll(databases);
         this.bodies = made.bodies(configured.name(), this::databaseAccess);
         bodies.gate().configure(configured);
 
@@ -184,7 +203,7 @@ public final class InstanceParts implements AutoCloseable {
     private List<DatabaseAccess> databaseAccess() {
         return databaseOwner()
                 .map(owner -> List.of(DomainDatabase.access(made, owner)))
-                .orElseGet(() -> engines.values().stream().map(Replica::access).toList());
+                .orElseGet(() -> databases.values().stream().map(DatabaseReplica::access).toList());
     }
 
     /** Starts what runs on both nodes, whoever serves; it goes on until {@link #close}. */
@@ -218,7 +237,7 @@ public final class InstanceParts implements AutoCloseable {
         }
         bodies.state()
                 .tell(
-                        new StateVariables(made, configured, partner, engines.values(), domain)
+                        new StateVariables(made, configured, partner, databases.values(), domain)
                                 .of(active, holderOf));
     }
 
@@ -242,8 +261,8 @@ public final class InstanceParts implements AutoCloseable {
         }
         // The standby's copy was started anew for it, and is ready.
         String move = settings.alone() ? null : "understudy switchover " + settings.instance();
-        for (String name : engines.keySet()) {
-            if (!engines.get(name).listensAsConfigured()) {
+        for (String name : databases.keySet()) {
+            if (!databases.get(name).listensAsConfigured()) {
                 all.add(new ClusterView.Waiting(node, "DATABASE", name, move));
             }
         }
@@ -378,8 +397,44 @@ public final class InstanceParts implements AutoCloseable {
         return service.runs() == RunsOn.BOTH ? onBoth : services;
     }
 
-    public Replica engine(String database) {
-        return engines.get(database);
+    public DatabaseReplica engine(String database) {
+        return databases.get(database);
+    }
+
+    /** Returns the mirror and the databases, by name. */
+    public Map<String, Replica> replicas() {
+        return Collections.unmodifiableMap(engines);
+    }
+
+    public Optional<MirrorReplica> mirror() {
+        return mirror;
+    }
+
+    /** Copies what is to be mirrored while the instance serves. Its next start does the rest. */
+    public void prepareMirror(InstanceConfiguration wanted, Epoch epoch) {
+        try {
+            if (wanted.mirror().isPresent()) {
+                (mirror.isPresent()
+                                ? mirror.get()
+                                : made.mirror(this, wanted.mirror()::get, () -> {}))
+                        .stage(epoch, wanted.mirroredPaths());
+            }
+        } catch (DatabaseException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the mirror of {0} is filled at its next start: {1}",
+                    configured.name(),
+                    e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Gives up a mirror that is no longer configured. */
+    private void retireMirror(boolean serves) throws IOException, InterruptedException {
+        if (mirror.isEmpty()) {
+            made.pathMoves(configured.name()).retire(serves);
+        }
     }
 
     /** Carries out a step; returns what came of it, with the reason where it did not succeed. */
@@ -431,9 +486,11 @@ public final class InstanceParts implements AutoCloseable {
     private void prepare(Effect.Execute step)
             throws IOException, AddressException, InterruptedException {
         if (step.step() == Step.DATABASE_PRIMARY || step.step() == Step.DATABASE_CREATE) {
+            retireMirror(true);
             files.prepareTakeover(step.step() == Step.DATABASE_CREATE);
             files.missingSince().ifPresent(since -> made.filesMissing().accept(configured, since));
         } else if (step.step() == Step.SERVICES_START) {
+            retireMirror(true);
             prepareServices(step.epoch());
         }
     }
@@ -495,7 +552,7 @@ public final class InstanceParts implements AutoCloseable {
                 && !(newer.units().equals(before.units()) && newer.jobs().equals(before.jobs()))) {
             made.surveys().paths().starting(this::instance, gate());
         }
-        newer.databases().forEach(d -> engines.get(d.name()).configure(d.settings()));
+        newer.databases().forEach(d -> databases.get(d.name()).configure(d.settings()));
         services.configure(newer.running(RunsOn.ACTIVE), timers);
         onBoth.configure(newer.running(RunsOn.BOTH), timers);
         begin();
@@ -551,6 +608,7 @@ public final class InstanceParts implements AutoCloseable {
         for (Replica engine : engines.values()) {
             engine.leaveBehind(served);
         }
+        retireMirror(served);
         gate().release(served);
     }
 
@@ -595,7 +653,7 @@ public final class InstanceParts implements AutoCloseable {
             granted = granted.plusSeconds(1);
             outcome = await(started, Duration.ofSeconds(1));
         }
-        engines.values().forEach(Replica::settle);
+        databases.values().forEach(DatabaseReplica::settle);
         if (outcome == StepOutcome.DONE) {
             hooks.begin(instance(), hook, epoch);
         }
@@ -659,7 +717,7 @@ public final class InstanceParts implements AutoCloseable {
         closeGate(JOB_STOP_LIMIT);
         // Databases end their connections themselves, which only reaches clients from where they
         // are connected to. Without that they wait until they lose patience.
-        if (engines.isEmpty()) {
+        if (databases.isEmpty()) {
             clients.left();
             addresses.drop();
             gone(epoch);
@@ -712,6 +770,7 @@ public final class InstanceParts implements AutoCloseable {
             throws DatabaseException, IOException, InterruptedException {
         contents.clear();
         gate().standBy();
+        retireMirror(false);
         files.follow(epoch);
         copies.follow(epoch, made.lossEpoch(configured, epoch), settings.timers().startLimit());
         history.verified();

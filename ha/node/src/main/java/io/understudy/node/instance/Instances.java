@@ -4,6 +4,7 @@ import io.understudy.cluster.member.Peering;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.Protection;
 import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
+import io.understudy.core.config.files.MirrorConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.group.QuorumLoss;
@@ -31,15 +32,19 @@ import io.understudy.node.service.Ticks;
 import io.understudy.node.survey.SurveyMonitor;
 import io.understudy.storage.ReplicatingEngine;
 import io.understudy.storage.directory.FileReplication;
+import io.understudy.storage.mirror.MirrorPlace;
+import io.understudy.storage.mirror.MirrorReplica;
+import io.understudy.storage.mirror.PathMoves;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.Seeds;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.text.Phrase;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,6 +92,8 @@ public record Instances(
         Executor publishing,
         SurveyMonitor surveys,
         ClientConnections clients) {
+
+    private static final Duration LEDGER_LIMIT = Duration.ofSeconds(2);
 
     /** Returns by which settings this node decides about an instance. */
     public static Settings settings(
@@ -187,11 +194,11 @@ public record Instances(
         return settings.alone() ? Optional.empty() : member(settings.peer());
     }
 
-    Replica engine(InstanceParts parts, DatabaseConfiguration database) throws DatabaseException {
+    DatabaseReplica engine(InstanceParts parts, DatabaseConfiguration database)
+            throws DatabaseException {
         InstanceName instance = parts.instance().name();
         Member self = member(node.name()).orElseThrow();
-        List<String> own =
-                Stream.concat(Stream.of(self.address()), node.directAddress().stream()).toList();
+        List<String> own = ownAddresses();
         DatabasePlace place =
                 new DatabasePlace(
                         instance,
@@ -215,6 +222,34 @@ public record Instances(
                         new ReplicatingEngine.Context(node, children, seeds, workers, nanos));
     }
 
+    private List<String> ownAddresses() {
+        return Stream.concat(Stream.of(address(node.name())), node.directAddress().stream())
+                .toList();
+    }
+
+    MirrorReplica mirror(
+            InstanceParts parts,
+            Supplier<MirrorConfiguration> configuration,
+            PathMoves.Quiesce quiesce)
+            throws DatabaseException {
+        InstanceName instance = parts.instance().name();
+        return new MirrorReplica(
+                new MirrorPlace(instance, node.name(), data),
+                new MirrorReplica.Context(
+                        children,
+                        passwordFor.apply("mirror " + instance),
+                        ownAddresses(),
+                        configuration,
+                        () -> parts.timers().replicationTimeout(),
+                        quiesce,
+                        files.wall()));
+    }
+
+    /** Returns what moves an instance's directories into its mirror and out of it. */
+    public PathMoves pathMoves(InstanceName instance) {
+        return new PathMoves(new MirrorPlace(instance, node.name(), data), children, files.wall());
+    }
+
     /** Where the other node is reached now, the best first. */
     private List<String> addresses(Member peer) {
         return peering.heartbeat()
@@ -230,8 +265,8 @@ public record Instances(
                 parts.instance().databases().stream()
                         .filter(d -> d.name().equals(database))
                         .findFirst()
-                        .orElseThrow()
-                        .port();
+                        .map(DatabaseConfiguration::port)
+                        .orElseGet(() -> parts.instance().mirror().orElseThrow().port());
         return new Upstream(peer.name(), addresses(peer), port);
     }
 
@@ -244,17 +279,22 @@ public record Instances(
      */
     Optional<Epoch> lossEpoch(InstanceConfiguration instance, Epoch tenure)
             throws InterruptedException {
-        if (instance.databases().isEmpty() || data(instance) == Settings.Data.ASYNCHRONOUS) {
+        if (instance.replicas().isEmpty() || data(instance) == Settings.Data.ASYNCHRONOUS) {
             return Optional.empty();
         }
-        try {
-            return peering.ledger()
-                    .read(instance.name())
-                    .toCompletableFuture()
-                    .get(2, TimeUnit.SECONDS)
-                    .map(entry -> entry.lossEpochAt(tenure));
-        } catch (ExecutionException | TimeoutException unknown) {
-            return Optional.empty();
+        long deadline = nanos.getAsLong() + LEDGER_LIMIT.toNanos();
+        while (true) {
+            try {
+                return peering.ledger().read(instance.name()).toCompletableFuture()
+                        .get(deadline - nanos.getAsLong(), TimeUnit.NANOSECONDS)
+                        .map(entry -> entry.lossEpochAt(tenure));
+            } catch (ExecutionException | TimeoutException unknown) {
+                // Right after a move, the majority may be missing for a moment.
+                if (nanos.getAsLong() - deadline >= 0) {
+                    return Optional.empty();
+                }
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
         }
     }
 

@@ -5,10 +5,12 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.peer.PathFacts;
 import io.understudy.core.peer.PathState;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.Upstream;
+
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +75,9 @@ final class StandbyCopies {
             try {
                 engine.partnerChanged();
                 boolean follows = engine.observe().role() == DatabaseRole.STANDBY;
-                if (follows && !engine.listensAsConfigured()) {
+                if (follows
+                        && engine instanceof DatabaseReplica database
+                        && !database.listensAsConfigured()) {
                     follow(e.getKey(), engine, limit);
                 }
             } catch (DatabaseException trouble) {

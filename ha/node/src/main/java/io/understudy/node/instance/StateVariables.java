@@ -6,7 +6,8 @@ import io.understudy.core.config.node.NodeConfiguration.Member;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.service.PresenceDomain;
 import io.understudy.storage.replica.DatabaseAccess;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
+
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,7 +23,7 @@ record StateVariables(
         Instances made,
         InstanceConfiguration configured,
         Optional<Member> partner,
-        Collection<Replica> engines,
+        Collection<DatabaseReplica> engines,
         PresenceDomain domain) {
 
     Map<String, String> of(
@@ -42,7 +43,7 @@ record StateVariables(
                         .collect(Collectors.joining(",")));
         String server = active.flatMap(made::member).map(Member::address).orElse("");
         int number = 1;
-        for (Replica engine : engines) {
+        for (DatabaseReplica engine : engines) {
             DatabaseAccess own = engine.access();
             String prefix = "UNDERSTUDY_DATABASE_" + number++;
             lines.put(prefix + "_OWN", place(own.host(), own.port()));

@@ -28,11 +28,7 @@ final class ChangedFiles {
     static List<Changed> find(Collection<Integer> owners, Instant since, Collection<String> skipped)
             throws IOException {
         List<String> words = new ArrayList<>(List.of("find"));
-        Mounts.read().all().stream()
-                .filter(Mounts.Mount::isOnDisk)
-                .map(mount -> mount.point().toString())
-                .distinct()
-                .forEach(words::add);
+        Mounts.read().disks().forEach(disk -> words.add(disk.toString()));
         words.addAll(List.of("-xdev", "(", "-false"));
         Stream.concat(Stream.of("/usr/lib", "/usr/share", "/var/log"), skipped.stream())
                 .forEach(path -> words.addAll(List.of("-o", "-path", path)));

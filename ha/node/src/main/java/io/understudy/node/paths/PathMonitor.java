@@ -4,6 +4,7 @@ import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
+import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
@@ -71,6 +72,9 @@ public final class PathMonitor implements AutoCloseable {
         private final Instant since = Clock.systemUTC().instant();
         private volatile long startedAt;
         private volatile long scannedAt;
+
+        /** A database file in each copied directory that has one. */
+        private volatile Map<String, Path> databases = Map.of();
 
         Served(Supplier<InstanceConfiguration> instance, UnitGate gate) {
             this.instance = instance;
@@ -261,6 +265,14 @@ public final class PathMonitor implements AutoCloseable {
             if (thoroughly || nanos.getAsLong() - one.scannedAt >= CONFIGURATION_EVERY.toNanos()) {
                 one.scannedAt = nanos.getAsLong();
                 scanConfiguration(instance);
+                Map<String, Path> databases = new TreeMap<>();
+                for (DirectoryConfiguration copied : instance.files()) {
+                    if (copied.path().startsWith("/") && !instance.alone()) {
+                        DatabaseFiles.find(Path.of(copied.path()))
+                                .ifPresent(file -> databases.put(copied.path(), file));
+                    }
+                }
+                one.databases = databases;
             }
         }
         save(instance);
@@ -404,6 +416,22 @@ public final class PathMonitor implements AutoCloseable {
         for (InstanceConfiguration instance : instances) {
             scan(instance, false);
             faults.addAll(faults(instance, self));
+            Optional.ofNullable(served.get(instance.name()))
+                    .map(one -> one.databases)
+                    .orElse(Map.of())
+                    .forEach(
+                            (path, file) ->
+                                    faults.add(
+                                            Fault.of(
+                                                            "DATABASE_FILE_COPIED",
+                                                            Severity.WARNING,
+                                                            instance.name(),
+                                                            self,
+                                                            file,
+                                                            ShellWord.of(path))
+                                                    .inInstance(instance.name().value())
+                                                    .onNode(self.value())
+                                                    .about(path)));
         }
         forgetAllBut(instances.stream().map(InstanceConfiguration::name).toList());
         problem.ifPresent(

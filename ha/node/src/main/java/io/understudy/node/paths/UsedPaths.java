@@ -49,7 +49,7 @@ public record UsedPaths(
     /** Returns whether an instance replicates or compares a path, or declares it local. */
     public static boolean isAccountedFor(String path, InstanceConfiguration instance) {
         return Stream.of(
-                        instance.files().stream().map(DirectoryConfiguration::path),
+                        instance.directories().stream().map(DirectoryConfiguration::path),
                         instance.databases().stream()
                                 .flatMap(one -> one.adoption().stream())
                                 .map(Adoption::directory),

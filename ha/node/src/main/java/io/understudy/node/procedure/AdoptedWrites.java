@@ -6,8 +6,9 @@ import io.understudy.cluster.peer.PeerServer;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.recovery.Recoveries;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.RehearsalTable;
-import io.understudy.storage.replica.Replica;
+
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Base64;
@@ -44,7 +45,7 @@ public final class AdoptedWrites {
     private final NodeName self;
     private final Recoveries recoveries;
     private final PeerClient client;
-    private final Map<Replica, RehearsalTable> tables = new ConcurrentHashMap<>();
+    private final Map<DatabaseReplica, RehearsalTable> tables = new ConcurrentHashMap<>();
 
     public AdoptedWrites(
             NodeName self, Recoveries recoveries, PeerServer server, PeerClient client) {
@@ -55,14 +56,14 @@ public final class AdoptedWrites {
     }
 
     private Reply answer(Write request) {
-        Optional<Replica> replica =
+        Optional<DatabaseReplica> replica =
                 recoveries.engine(InstanceName.of(request.instance()), request.database());
         try {
             RehearsalTable table =
                     tables.computeIfAbsent(
                             replica.orElseThrow(
                                     () -> new SQLException("the database is not on this node")),
-                            Replica::rehearsalTable);
+                            DatabaseReplica::rehearsalTable);
             switch (request.action()) {
                 case CREATE -> table.create();
                 case INSERT -> table.insert(request.number());

@@ -11,7 +11,7 @@ import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.service.BuiltInCheck;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.ServiceProber;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +67,7 @@ public record ClientProbes(
             ClientProbe request =
                     recoveries
                             .engine(instance.name(), database.name())
-                            .map(Replica::access)
+                            .map(DatabaseReplica::access)
                             .filter(access -> access.passwordFile().isPresent())
                             .<ClientProbe>map(access -> new WriteProbe(access, host))
                             .orElseGet(

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -90,6 +91,7 @@ public final class ApplicationService implements Applications {
                     }
                 });
         context.hosts().register(Planner.MISSING_PACKAGES, Planner::missing);
+        context.hosts().register(MirrorPlanner.HOST, any -> MirrorPlanner.examine(context.data()));
         checks.register(
                 "protection",
                 Duration.ofSeconds(1),
@@ -301,7 +303,7 @@ public final class ApplicationService implements Applications {
         if (result.createsPaths()) {
             List<String> paths =
                     plan.entries().stream()
-                            .filter(one -> one.kind().equals("files"))
+                            .filter(one -> Set.of("files", "mirror").contains(one.kind()))
                             .map(PlanEntry::value)
                             .filter(path -> path.startsWith("/"))
                             .toList();

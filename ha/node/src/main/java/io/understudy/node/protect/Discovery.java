@@ -1,7 +1,5 @@
 package io.understudy.node.protect;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -24,7 +22,6 @@ import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +110,8 @@ final class Discovery {
                                                                         adopted.directory(),
                                                                         one.port()))));
         listed(request.without()).forEach(draft.without::add);
+        listed(request.mirror()).map(Discovery::normal).forEach(draft.mirrored::add);
+        listed(request.copy()).map(Discovery::normal).forEach(draft.copied::add);
         listed(request.local()).forEach(path -> draft.addText("local", normal(path), BY_USER));
         listed(request.compare()).forEach(path -> draft.addText("compare", normal(path), BY_USER));
         listed(request.jobs()).forEach(job -> draft.addText("jobs", job, BY_USER));
@@ -193,9 +192,20 @@ final class Discovery {
                                         "services",
                                         "databases",
                                         "files",
+                                        "mirror",
                                         "jobs",
                                         "compare",
                                         "local")));
+        if (profile.get("mirror") instanceof ObjectNode mirror) {
+            // Such a profile has decided for each of its paths.
+            profile.path("files").findValuesAsText("path").stream()
+                    .filter(path -> !draft.mirrored.contains(path))
+                    .forEach(draft.copied::add);
+            for (JsonNode path : mirror.path("paths")) {
+                profile.withArrayProperty("files").addObject().put("path", normal(path.asText()));
+            }
+            draft.mirrorKeys.setAll(mirror.deepCopy().remove(List.of("paths")));
+        }
         List<String> leftOut = new ArrayList<>();
         for (JsonNode service : profile.path("services")) {
             if (!units.addFromProfile((ObjectNode) service, reason)) {
@@ -314,13 +324,16 @@ final class Discovery {
     /** The user's paths come first, so that the profile's do not override them. */
     private void addListedPaths(PathDiscovery paths) throws IOException {
         for (String path :
-                Stream.concat(listed(request.files()), listed(request.extraFiles()))
+                Stream.of(request.files(), request.extraFiles(), request.mirror(), request.copy())
+                        .flatMap(Discovery::listed)
+                        .filter(path -> !path.equals("all"))
                         .map(Discovery::normal)
                         .toList()) {
             if (!path.startsWith("/") || paths.overlapsDatabase(path)) {
                 draft.refuse("files", Phrase.of("protect.bad-path", path));
             } else {
                 draft.addPath(path, BY_USER);
+                draft.listed.add(path);
             }
         }
         List<String> chosen =
@@ -333,6 +346,7 @@ final class Discovery {
             } else if (!isAbsent(path)
                     && chosen.stream().noneMatch(outer -> PathRules.within(path, outer))) {
                 draft.addFiles(files, byProfile);
+                draft.listed.add(path);
             }
         }
         for (String key : List.of("compare", "local")) {
@@ -441,11 +455,6 @@ final class Discovery {
     }
 
     private void warnOfContents(Collection<SystemdUnit> all) throws IOException {
-        for (SystemdUnit unit : all) {
-            OpenFiles.of(unit.controlGroup().processes()).written().stream()
-                    .filter(file -> draft.replicates(file.toString()) && isDatabaseFile(file))
-                    .forEach(file -> draft.warn("protect.file-database", file));
-        }
         String address = context.node().address();
         for (String path :
                 draft.values("files").stream().filter(one -> one.startsWith("/etc/")).toList()) {
@@ -464,15 +473,6 @@ final class Discovery {
                         .collect(Collectors.joining(", "));
         if (!limits.isEmpty()) {
             draft.warn("protect.stop-limits", limits);
-        }
-    }
-
-    private static boolean isDatabaseFile(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return file.getFileName().toString().contains("leases")
-                    || new String(in.readNBytes(6), ISO_8859_1).equals("SQLite");
-        } catch (IOException gone) {
-            return false;
         }
     }
 }

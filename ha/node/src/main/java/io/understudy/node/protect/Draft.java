@@ -41,6 +41,17 @@ final class Draft {
     /** The MariaDB schema whose MEMORY tables may be converted; empty if there is none. */
     String memorySchema = "";
 
+    /** The paths that the user wants mirrored, and those that the user wants copied. */
+    final Set<String> mirrored = new HashSet<>();
+
+    final Set<String> copied = new HashSet<>();
+
+    /** The paths that the user or a profile has named. */
+    final Set<String> listed = new HashSet<>();
+
+    /** What a profile says of the mirror beside its paths. */
+    final ObjectNode mirrorKeys = GroupTrees.object();
+
     private final Set<String> foundToCompare = new HashSet<>();
 
     /** Returns the name that a unit gives to a service or an instance. */
@@ -245,9 +256,14 @@ final class Draft {
     }
 
     /** Returns the plan as a profile, for the user to edit. */
-    ObjectNode asProfile() {
+    ObjectNode asProfile(List<String> mirroredPaths) {
         ObjectNode profile = GroupTrees.object().putPOJO("packages", List.copyOf(packages));
         profile.setAll(instance.deepCopy().remove(List.of("addresses")));
+        if (!mirroredPaths.isEmpty()) {
+            profile.withArrayProperty("files")
+                    .removeIf(one -> mirroredPaths.contains(one.path("path").asText()));
+            mirroredPaths.forEach(profile.putObject("mirror").putArray("paths")::add);
+        }
         if (knowsDatabase) {
             profile.withArrayProperty("databases");
         }

@@ -147,11 +147,19 @@ final class Planner {
                                 .put("home", self)
                                 .setAll(draft.instance);
         draft.exclude(instance);
+        MirrorPlanner mirror = new MirrorPlanner(context, draft);
+        boolean mirrors = false;
+        try {
+            mirror.arrange(instance);
+            mirrors = backup.isEmpty() || mirror.check(instance, NodeName.of(backup));
+        } catch (IOException e) {
+            draft.refuse("home", Phrase.cause(e));
+        }
         ObjectNode changed = GroupTrees.with(group, instance);
         String document = YamlDocument.write(GroupTrees.plain(changed));
         if (backup.isEmpty()) {
             draft.refuse("home", Phrase.of("protect.no-standby", self));
-        } else if (checkHosts(NodeName.of(backup)) && found) {
+        } else if (checkHosts(NodeName.of(backup)) && found && mirrors) {
             if (checkDocument(document, name, backup)) {
                 compareHosts(document, name, NodeName.of(backup));
             }
@@ -167,7 +175,7 @@ final class Planner {
                 && draft.values("probe").stream().allMatch(probe -> probe.matches("tcp: [^,]*"))) {
             draft.warn("protect.no-probe");
         }
-        if (!draft.values("files").isEmpty()) {
+        if (!mirror.added().containsAll(draft.values("files"))) {
             draft.warn("protect.files-lag");
         }
         String digest =
@@ -177,12 +185,12 @@ final class Planner {
                         name,
                         self,
                         backup,
-                        draft.entries,
+                        entries(mirror.added()),
                         List.copyOf(draft.warnings),
                         List.copyOf(draft.obstacles),
                         notices,
                         document,
-                        YamlDocument.write(GroupTrees.plain(draft.asProfile())),
+                        YamlDocument.write(GroupTrees.plain(draft.asProfile(mirror.added()))),
                         digest),
                 changed,
                 before,
@@ -237,6 +245,25 @@ final class Planner {
                                                                         NodeName.of(
                                                                                 others.get(0)))));
         return GroupTrees.newGroup(name, self, clear ? others.get(0) : self);
+    }
+
+    /** Returns the plan's entries, with the kind {@code mirror} for these paths. */
+    private List<PlanEntry> entries(List<String> mirrored) {
+        Stream<PlanEntry> converted =
+                mirrored.stream()
+                        .filter(path -> !draft.values("files").contains(path))
+                        .map(path -> new PlanEntry("mirror", path, BY_USER));
+        return Stream.concat(
+                        draft.entries.stream()
+                                .map(
+                                        one ->
+                                                one.kind().equals("files")
+                                                                && mirrored.contains(one.value())
+                                                        ? new PlanEntry(
+                                                                "mirror", one.value(), one.reason())
+                                                        : one),
+                        converted)
+                .toList();
     }
 
     /** Returns false if a host cannot be asked, which makes further checks pointless. */

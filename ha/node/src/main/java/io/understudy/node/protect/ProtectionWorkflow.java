@@ -19,10 +19,12 @@ import io.understudy.node.face.ProtectionProgress;
 import io.understudy.node.face.ProtectionProgress.ProtectionStage;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.instance.PendingChange;
+import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.UnitGate;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
+import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 
@@ -169,6 +171,10 @@ final class ProtectionWorkflow {
     synchronized void advance() throws IOException, InterruptedException {
         for (PendingChange change : PendingChange.all(context.data())) {
             report(change, change.stage(), change.problem());
+            if (isMovingData(change.instance())) {
+                since.keySet().removeIf(key -> key.get(0).equals(change.instance()));
+                continue;
+            }
             boolean overdue = lasts(change, change.stage().name(), LIMIT);
             try {
                 if (change.stage() == ProtectionStage.STARTING) {
@@ -186,6 +192,25 @@ final class ProtectionWorkflow {
                 }
             }
         }
+    }
+
+    /**
+     * Returns whether directories enter or leave its mirror, which takes as long as they are large.
+     */
+    private boolean isMovingData(String name) {
+        InstanceName instance = InstanceName.of(name);
+        Optional<InstanceConfiguration> wanted =
+                context.instances().filter(one -> one.name().equals(instance)).findFirst();
+        return context.recoveries()
+                .loop(instance)
+                .map(InstanceLoop::parts)
+                .filter(
+                        parts ->
+                                wanted.filter(one -> !one.mirrorsLike(parts.instance())).isPresent()
+                                        || parts.mirror()
+                                                .filter(MirrorReplica::isMovingIn)
+                                                .isPresent())
+                .isPresent();
     }
 
     private boolean lasts(PendingChange change, String state, Duration limit) {
@@ -376,7 +401,7 @@ final class ProtectionWorkflow {
                                                 .resolve(name.value()))
                         : services(change.instance())
                                 .noneMatch(one -> change.services().contains(one.name()));
-        if (!stopped && !overdue) {
+        if ((!stopped && !overdue) || isMovingData(change.instance())) {
             return;
         }
         try {

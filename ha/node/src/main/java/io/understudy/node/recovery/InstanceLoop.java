@@ -27,7 +27,9 @@ import io.understudy.node.instance.StepProblem;
 import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.PeerProblem;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -106,7 +108,7 @@ public final class InstanceLoop implements AutoCloseable {
             return new Event.StepEnded(step.ticket(), StepOutcome.FAILED, setBack);
         }
         if (step.step() == Step.DATABASE_STANDBY && situation.rebuildRequested()) {
-            parts.instance().databases().forEach(one -> parts.engine(one.name()).requestRebuild());
+            parts.replicas().values().forEach(Replica::requestRebuild);
             parts.files().requestRebuild();
         }
         return LastCopySteps.covers(step.step())
@@ -117,7 +119,7 @@ public final class InstanceLoop implements AutoCloseable {
     /** Returns why a step must not run. */
     private Optional<Phrase> compareHistories(Effect.Execute step)
             throws IOException, DatabaseException, InterruptedException {
-        if (settings().alone() || parts.instance().databases().isEmpty()) {
+        if (settings().alone() || parts.replicas().isEmpty()) {
             return Optional.empty();
         }
         if (step.step() == Step.DATABASE_STANDBY) {

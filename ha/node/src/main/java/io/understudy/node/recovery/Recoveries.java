@@ -44,10 +44,13 @@ import io.understudy.node.report.PeerProblem;
 import io.understudy.node.report.ReadReports;
 import io.understudy.node.service.PresenceDomain;
 import io.understudy.node.split.HistoryCheck;
+import io.understudy.os.threads.Threads;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,6 +109,7 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
     private final Map<InstanceName, InstanceLoop> loops = new ConcurrentHashMap<>();
     private final Observations observations;
     private final Set<InstanceName> stopping = ConcurrentHashMap.newKeySet();
+    private final Set<InstanceLoop> preparingMirror = new HashSet<>();
     private final Set<InstanceName> servedAtRemoval = ConcurrentHashMap.newKeySet();
     private final Map<InstanceName, Runnable> restarts = new ConcurrentHashMap<>();
     private final ReportMaker reporter;
@@ -190,8 +194,13 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
         return observed(instance).services();
     }
 
-    public Optional<Replica> engine(InstanceName instance, String database) {
+    public Optional<DatabaseReplica> engine(InstanceName instance, String database) {
         return loop(instance).map(loop -> loop.parts().engine(database));
+    }
+
+    /** Returns this node's copy of a database or of the mirror. */
+    public Optional<Replica> replica(InstanceName instance, String name) {
+        return loop(instance).map(loop -> loop.parts().replicas().get(name));
     }
 
     /** Returns the directory of all instances' replicated databases. */
@@ -281,6 +290,11 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
 
     private void change(InstanceLoop loop, Settings settings, InstanceConfiguration instance) {
         InstanceParts made = loop.parts();
+        if (!made.instance().mirrorsLike(instance)) {
+            loop.settings(settings);
+            restartForMirror(loop, instance);
+            return;
+        }
         boolean changed = !made.instance().equals(instance);
         boolean unsettled = made.configure(instance, settings);
         boolean another = !loop.settings().peer().equals(settings.peer());
@@ -299,6 +313,25 @@ public final class Recoveries implements AutoCloseable, HeartbeatListener {
             around.workers().execute(made::settle);
         }
         report.ask();
+    }
+
+    /** Directories can enter or leave a mirror only while nothing uses them. */
+    private void restartForMirror(InstanceLoop loop, InstanceConfiguration wanted) {
+        if (preparingMirror.add(loop)) {
+            Threads.start(
+                    "understudy-mirror-prepare",
+                    () -> {
+                        if (loop.active()) {
+                            loop.parts().prepareMirror(wanted, loop.situation().epoch());
+                        }
+                        synchronized (this) {
+                            preparingMirror.remove(loop);
+                            if (loop.equals(loops.get(wanted.name()))) {
+                                var unused = restart(wanted.name(), () -> null);
+                            }
+                        }
+                    });
+        }
     }
 
     /** Tells what is known of the other node, if there is one. */

@@ -26,6 +26,7 @@ import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.ReportText;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.ServiceUses;
+
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -264,7 +265,7 @@ final class ReportMaker {
                         .findFirst();
         return new ClusterView.Database(
                 f.name(),
-                configured.map(d -> d.engine().name().toLowerCase(Locale.ROOT)).orElse(""),
+                configured.map(d -> d.engine().name().toLowerCase(Locale.ROOT)).orElse("ext4"),
                 node.name().value(),
                 f.role().name(),
                 f.replication().name(),
@@ -274,6 +275,6 @@ final class ReportMaker {
                 f.resyncLeft().map(Duration::toSeconds).orElse(null),
                 f.position(),
                 f.problem().or(f::notice).orElse(null),
-                loop.parts().engine(f.name()).version().orElse(null));
+                configured.flatMap(d -> loop.parts().engine(d.name()).version()).orElse(null));
     }
 }

@@ -15,6 +15,7 @@ import io.understudy.host.process.LeaseGate;
 import io.understudy.node.container.ContainerInspector;
 import io.understudy.node.container.ContainerSurvey;
 import io.understudy.os.process.Account;
+import io.understudy.storage.mirror.MirrorImages;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
 
@@ -70,7 +71,10 @@ public record HostChecks(Children children, Path data) {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        for (DirectoryConfiguration directory : instance.files()) {
+        instance.mirror()
+                .flatMap(any -> MirrorImages.obstacle(data))
+                .ifPresent(why -> all.add(new Lack(instance.name() + ".mirror", why)));
+        for (DirectoryConfiguration directory : instance.directories()) {
             check(directory).ifPresent(why -> all.add(new Lack(instance.name() + ".files", why)));
         }
         return all;
@@ -128,7 +132,7 @@ public record HostChecks(Children children, Path data) {
                         || instance.services().stream()
                                 .anyMatch(one -> one.kind() == ServiceKind.OCF);
         return (mayMount && !program.startsWith("/usr/"))
-                || instance.files().stream()
+                || instance.directories().stream()
                         .anyMatch(one -> Path.of(program).startsWith(one.path()));
     }
 

@@ -3,6 +3,7 @@ package io.understudy.node.service;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
+import io.understudy.core.time.DurationText;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.LeaseGate;
@@ -35,6 +36,8 @@ public final class UnitGate {
     private static final System.Logger LOG = System.getLogger(UnitGate.class.getName());
     private static final String CRON = "cron";
     private static final Duration LIMIT = Duration.ofSeconds(15);
+
+    private static final Duration LONGEST_STOP = Duration.ofHours(1);
 
     /** Disabling a unit reloads systemd, which takes long on a busy host. */
     private static final Duration DISABLE_LIMIT = Duration.ofSeconds(90);
@@ -453,6 +456,28 @@ public final class UnitGate {
             quiet = units.isEmpty() || stop(units.stream(), LIMIT);
         }
         return running;
+    }
+
+    /**
+     * Stops the units and jobs that the host has started, each within its own limit, so that their
+     * data can be moved.
+     */
+    public synchronized void stopForMove() throws IOException, InterruptedException {
+        update();
+        List<String> units =
+                targets.values().stream()
+                        .flatMap(
+                                one ->
+                                        Stream.concat(
+                                                Stream.of(one.unit()), one.triggers().stream()))
+                        .distinct()
+                        .toList();
+        if (!units.isEmpty() && !stop(units.stream(), LONGEST_STOP)) {
+            throw new PhrasedIOException(
+                    "service.unit-killed",
+                    String.join(", ", units),
+                    DurationText.format(LONGEST_STOP));
+        }
     }
 
     /** Stops the units of a new standby, which would otherwise write into the replicated files. */

@@ -5,7 +5,6 @@ import io.understudy.cluster.casting.SplitListener;
 import io.understudy.cluster.member.Peering;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerServer;
-import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
@@ -13,8 +12,10 @@ import io.understudy.core.peer.Contact;
 import io.understudy.host.process.StopMode;
 import io.understudy.node.instance.InstanceParts;
 import io.understudy.storage.replica.DatabaseException;
+import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,8 +141,8 @@ public final class HistoryCheck implements SplitListener {
         InstanceName instance = parts.instance().name();
         Optional<Instant> splitAt = askToCompare(instance, parts.history().sharedPositions(), peer);
         if (splitAt.isPresent()) {
-            for (DatabaseConfiguration database : parts.instance().databases()) {
-                parts.engine(database.name()).stop(epoch, StopMode.ORDERLY, LIMIT);
+            for (Replica replica : parts.replicas().values()) {
+                replica.stop(epoch, StopMode.ORDERLY, LIMIT);
             }
             parts.files().keepDifferences();
             splits.lost(SettledSplit.of(splitAt.get(), peer, self(), Set.of(instance)));

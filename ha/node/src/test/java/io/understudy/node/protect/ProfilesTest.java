@@ -133,7 +133,8 @@ class ProfilesTest {
         ObjectNode instance =
                 Profiles.instanceKeys(
                         Profiles.read(
-                                "plan", YamlDocument.write(GroupTrees.plain(draft.asProfile()))));
+                                "plan",
+                                YamlDocument.write(GroupTrees.plain(draft.asProfile(List.of())))));
 
         draft.exclude(instance);
 

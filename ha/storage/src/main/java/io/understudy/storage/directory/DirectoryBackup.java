@@ -1,6 +1,7 @@
 package io.understudy.storage.directory;
 
 import io.understudy.core.config.files.DirectoryConfiguration;
+
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -37,6 +38,11 @@ public record DirectoryBackup(Path data, DirectoryConfiguration configuration, C
 
     public void write(OutputStream stream) throws IOException {
         write(tree(), stream, this::tree);
+    }
+
+    /** Writes the directory from where a mirror's snapshot shows it. */
+    public void writeFrom(Path snapshot, OutputStream stream) throws IOException {
+        write(new FileTree(snapshot, wall), stream, () -> new FileTree(snapshot, wall));
     }
 
     /** Opens a tree, or fails. */

@@ -9,11 +9,12 @@ import io.understudy.storage.adoption.ServerLayout;
 import io.understudy.storage.mariadb.snapshot.MariaDbSnapshots;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Snapshots;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class MariaDbEngine implements ReplicatingEngine {
     }
 
     @Override
-    public Replica replica(DatabasePlace place, Context context) throws DatabaseException {
+    public DatabaseReplica replica(DatabasePlace place, Context context) throws DatabaseException {
         return new MariaDbReplica(
                 new MariaDbDialect(),
                 place,

@@ -25,18 +25,19 @@ import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.DatabaseWork;
 import io.understudy.storage.replica.DifferenceSink;
 import io.understudy.storage.replica.EpochRecord;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.RehearsalTable;
-import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.StandbyProgress;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
 /** A site's own MariaDB or MySQL server: one copy, on this node. */
-public final class MariaDbReplica implements Replica {
+public final class MariaDbReplica implements DatabaseReplica {
 
     private static final System.Logger LOG = System.getLogger(MariaDbReplica.class.getName());
     private static final Duration ANSWER = Connections.USUAL_LIMIT;

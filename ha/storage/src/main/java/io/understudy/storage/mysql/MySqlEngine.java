@@ -14,12 +14,13 @@ import io.understudy.storage.mariadb.MariaDbSettings;
 import io.understudy.storage.mariadb.snapshot.MariaDbSnapshots;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Snapshots;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class MySqlEngine implements ReplicatingEngine {
     }
 
     @Override
-    public Replica replica(DatabasePlace place, Context context) throws DatabaseException {
+    public DatabaseReplica replica(DatabasePlace place, Context context) throws DatabaseException {
         return new MariaDbReplica(
                 new MySqlDialect(),
                 place,

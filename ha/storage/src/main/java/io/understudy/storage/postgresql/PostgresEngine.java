@@ -10,12 +10,13 @@ import io.understudy.storage.adoption.ServerLayout;
 import io.understudy.storage.postgresql.snapshot.PostgresSnapshots;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.Progress;
-import io.understudy.storage.replica.Replica;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Snapshots;
+
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ public final class PostgresEngine implements ReplicatingEngine {
     }
 
     @Override
-    public Replica replica(DatabasePlace place, Context context) throws DatabaseException {
+    public DatabaseReplica replica(DatabasePlace place, Context context) throws DatabaseException {
         if (place.isAdopted()) {
             return PostgresReplica.adopted(
                     place,

@@ -24,17 +24,18 @@ import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.DifferenceSink;
 import io.understudy.storage.replica.EpochRecord;
 import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.RehearsalTable;
-import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.StandbyProgress;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /** A managed PostgreSQL: one copy, on this node. */
-public final class PostgresReplica implements Replica {
+public final class PostgresReplica implements DatabaseReplica {
 
     private static final System.Logger LOG = System.getLogger(PostgresReplica.class.getName());
     private static final Duration ANSWER = Duration.ofSeconds(5);

@@ -1,6 +1,7 @@
 package io.understudy.storage.replica;
 
 import io.understudy.core.capacity.ConnectionUsage;
+
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -73,7 +74,7 @@ public final class ConnectionCounter {
         }
     }
 
-    /** See {@link Replica#connections}. */
+    /** See {@link DatabaseReplica#connections}. */
     public Optional<ConnectionUsage> latest() throws SQLException {
         SQLException cause = failure;
         if (cause != null) {

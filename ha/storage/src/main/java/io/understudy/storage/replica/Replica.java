@@ -1,6 +1,5 @@
 package io.understudy.storage.replica;
 
-import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
@@ -8,47 +7,23 @@ import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.host.process.StopMode;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
-import java.io.OutputStream;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * One copy of one database of an instance, on this node. Methods block, each within its limit, and
- * may be called by several threads; commands follow one another, {@link #observe} waits for none of
- * them. Every command is idempotent: it may be repeated after any failure or crash. Every command
- * carries the epoch of the tenure on whose behalf it acts; the copy records the latest on disk
- * before it obeys and refuses an older one ({@link StaleEpochException}).
+ * One copy of a database or of the mirror of an instance, on this node. Methods block, each within
+ * its limit, and may be called by several threads; commands follow one another, {@link #observe}
+ * waits for none of them. Every command is idempotent: it may be repeated after any failure or
+ * crash. Every command carries the epoch of the tenure on whose behalf it acts; the copy records
+ * the latest on disk before it obeys and refuses an older one ({@link StaleEpochException}).
  */
 public interface Replica extends AutoCloseable {
 
-    /**
-     * Takes note of the group file's settings for this database, which count from now on; does not
-     * block. What the running database can take over it soon does. Where only a new start helps, a
-     * standby is started anew; a primary is not.
-     *
-     * @param settings by the engine's own names
-     */
-    void configure(Map<String, String> settings);
-
     /** Returns what is observed now; takes at most about a second and never fails. */
     DatabaseFacts observe();
-
-    /**
-     * Returns the connections as {@link #observe} counted them last; does not block.
-     *
-     * @return empty if the server does not run, or has only just started
-     * @throws SQLException if it runs and they could not be counted
-     */
-    Optional<ConnectionUsage> connections() throws SQLException;
-
-    /** Returns where the engine reports what it notices or does by itself. */
-    DatabaseEvents events();
-
-    /** Returns the version of the server that answered last; empty: none has yet. */
-    Optional<String> version();
 
     /**
      * Makes this copy the primary. A running standby is promoted; a stopped copy is started. Cuts
@@ -83,12 +58,6 @@ public interface Replica extends AutoCloseable {
     StandbyProgress standbyProgress();
 
     /**
-     * Begins what is left to do after {@link #primary} and takes the disk: told when clients need
-     * not wait for the services any more. Does not block.
-     */
-    void settle();
-
-    /**
      * Makes this copy follow the other node's primary; returns when it streams from it. A copy that
      * can follow as it is does so; otherwise it is made anew from the primary, and what may hold
      * something that the primary lacks is set aside first, never overwritten. A copy that only its
@@ -119,12 +88,6 @@ public interface Replica extends AutoCloseable {
     void partnerChanged() throws DatabaseException, InterruptedException;
 
     /**
-     * Returns whether the database listens where the instance's configuration has it, or does not
-     * run: where not, only its next start changes that, which for a standby is {@link #standby}.
-     */
-    boolean listensAsConfigured();
-
-    /**
      * A path to the other node is lost or carries again. A standby streams by the first of {@code
      * upstream}'s addresses from now on, and is without its stream for a moment if that is another
      * one than before; a primary lets the other node in from all of them. Does nothing to a copy
@@ -149,7 +112,7 @@ public interface Replica extends AutoCloseable {
      *
      * @param served whether this node was the active one when the instance was removed
      */
-    void leaveBehind(boolean served) throws DatabaseException;
+    void leaveBehind(boolean served) throws DatabaseException, InterruptedException;
 
     /**
      * Does for an orderly stop what can be done while clients still work, so that the {@link #stop}
@@ -170,16 +133,6 @@ public interface Replica extends AutoCloseable {
             throws DatabaseException, InterruptedException;
 
     /**
-     * Writes a whole copy of this running primary to {@code out}, for the standby's {@link
-     * #standby}. Takes as long as the reader takes; other commands go on meanwhile. The primary
-     * keeps from now on what the copy needs to follow it.
-     */
-    void seed(Epoch epoch, OutputStream out) throws DatabaseException, InterruptedException;
-
-    /** Returns what takes backups of this database. */
-    BaseBackups backups();
-
-    /**
      * Compares a copy that was set aside with the primary, on whichever node that runs; one at a
      * time.
      */
@@ -188,12 +141,6 @@ public interface Replica extends AutoCloseable {
 
     /** Opens this copy for the content check; the caller closes it. */
     Contents contents();
-
-    /** Returns a new handle for the writes of a rehearsal. */
-    RehearsalTable rehearsalTable();
-
-    /** Returns how a service reaches this database. */
-    DatabaseAccess access();
 
     /** Ends connections and, at once, the database's processes. */
     @Override

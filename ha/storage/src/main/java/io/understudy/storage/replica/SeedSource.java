@@ -1,13 +1,14 @@
 package io.understudy.storage.replica;
 
 import io.understudy.core.lease.Epoch;
+
 import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * How a standby gets the copy that {@link Replica#seed} writes on the primary's node, for example
- * the peer protocol's authenticated stream. The transport must tell a cut from an end: a cut shows
- * as an IOException.
+ * How a standby gets the copy that {@link DatabaseReplica#seed} writes on the primary's node, for
+ * example the peer protocol's authenticated stream. The transport must tell a cut from an end: a
+ * cut shows as an IOException.
  */
 public interface SeedSource {
 

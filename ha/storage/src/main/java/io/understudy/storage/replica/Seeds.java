@@ -8,6 +8,7 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
+
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,12 +29,13 @@ public final class Seeds {
 
     /** Answers peers that want a copy of what {@code engineOf} finds. */
     public static void serve(
-            PeerServer server, BiFunction<InstanceName, String, Optional<Replica>> engineOf) {
+            PeerServer server,
+            BiFunction<InstanceName, String, Optional<DatabaseReplica>> engineOf) {
         server.handleStream(
                 SEED,
                 (request, out) -> {
                     Wanted wanted = request.body();
-                    Optional<Replica> engine =
+                    Optional<DatabaseReplica> engine =
                             engineOf.apply(InstanceName.of(wanted.instance()), wanted.database());
                     if (engine.isEmpty()) {
                         throw new PeerRefusal(

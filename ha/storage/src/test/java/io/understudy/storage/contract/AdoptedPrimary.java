@@ -3,11 +3,13 @@ package io.understudy.storage.contract;
 import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.storage.replica.DatabasePlace;
-import io.understudy.storage.replica.Replica;
+import io.understudy.storage.replica.DatabaseReplica;
+
+import org.junit.jupiter.api.Assumptions;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.Assumptions;
 
 /** An adopted PostgreSQL without a standby, for the tests of other modules. */
 public final class AdoptedPrimary implements AutoCloseable {
@@ -31,7 +33,7 @@ public final class AdoptedPrimary implements AutoCloseable {
                 new Epoch(1), ReplicationMode.ASYNCHRONOUS, true, EnginePair.LIMIT);
     }
 
-    public Replica engine() {
+    public DatabaseReplica engine() {
         return pair.alpha.engine;
     }
 

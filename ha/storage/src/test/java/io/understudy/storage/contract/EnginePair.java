@@ -27,13 +27,14 @@ import io.understudy.storage.registry.StorageEngines;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.Progress;
-import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -101,7 +102,7 @@ final class EnginePair implements AutoCloseable {
         final DatabasePlace place;
         final Children children;
         final List<DatabaseEvent> events = new CopyOnWriteArrayList<>();
-        Replica engine;
+        DatabaseReplica engine;
 
         private Node(Path home, Installer installer, Member self, Member peer) throws IOException {
             installation = installer.at(home.resolve("site"), port);
@@ -355,7 +356,7 @@ final class EnginePair implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (Node node : List.of(alpha, beta)) {
-            Optional.ofNullable(node.engine).ifPresent(Replica::close);
+            Optional.ofNullable(node.engine).ifPresent(DatabaseReplica::close);
             node.processes().forEach(ProcessId::kill);
         }
         workers.shutdownNow();

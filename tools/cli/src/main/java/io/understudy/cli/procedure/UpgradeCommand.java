@@ -1,6 +1,7 @@
 package io.understudy.cli.procedure;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -15,12 +16,14 @@ import io.understudy.core.procedure.Upgrade;
 import io.understudy.core.procedure.Upgrade.UpgradeState;
 import io.understudy.core.procedure.UpgradePlan;
 import io.understudy.text.Phrase;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
+
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 
 /** The parts that all {@code understudy cluster upgrade} commands share. */
 public abstract class UpgradeCommand extends RemoteCommand {
@@ -117,6 +120,9 @@ public abstract class UpgradeCommand extends RemoteCommand {
                 () -> {
                     if (wanted) {
                         console.out().println(summary(upgrade));
+                        if (!rollback) {
+                            offerMirrors(client);
+                        }
                     }
                 });
         if (!wanted) {
@@ -130,6 +136,22 @@ public abstract class UpgradeCommand extends RemoteCommand {
                                             : "upgrade.rolled-back-next"));
         }
         return ExitCode.DONE;
+    }
+
+    /** Names the instances whose data directories are still copied with a lag. */
+    private void offerMirrors(NodeClient client) {
+        client.get("/api/v1/cluster")
+                .path("groups")
+                .valueStream()
+                .flatMap(group -> group.path("instances").valueStream())
+                .filter(
+                        one ->
+                                one.path("files").findValuesAsText("path").stream()
+                                        .anyMatch(
+                                                path ->
+                                                        path.startsWith("/")
+                                                                && !path.startsWith("/etc/")))
+                .forEach(one -> console.say("upgrade.offer-mirror", one.path("name").asText()));
     }
 
     final String summary(Upgrade upgrade) {

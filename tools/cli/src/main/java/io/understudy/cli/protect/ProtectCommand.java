@@ -61,6 +61,12 @@ public final class ProtectCommand extends ApplicationCommand {
     @Option(names = "--path", paramLabel = "PATH")
     private List<String> paths;
 
+    @Option(names = "--mirror", paramLabel = "PATH")
+    private List<String> mirror;
+
+    @Option(names = "--copy", paramLabel = "PATH")
+    private List<String> copy;
+
     @Option(names = "--local", paramLabel = "PATH")
     private List<String> local;
 
@@ -133,7 +139,11 @@ public final class ProtectCommand extends ApplicationCommand {
                         ExitCode.FAILED, "protect.failed", message(progress, "problem").orElse(""));
             }
             note("protect.more", instance);
-            request = NodeClient.JSON.createObjectNode().put("application", instance);
+            request =
+                    NodeClient.JSON
+                            .createObjectNode()
+                            .put("application", instance)
+                            .putPOJO("copy", copy);
             plan = client.post(API + "/plan", request);
             if (isProtected(plan)) {
                 break;
@@ -191,6 +201,8 @@ public final class ProtectCommand extends ApplicationCommand {
                         .put("backup", standby)
                         .put("address", address)
                         .putPOJO("extraFiles", paths)
+                        .putPOJO("mirror", mirror)
+                        .putPOJO("copy", copy)
                         .putPOJO("local", local)
                         .putPOJO("compare", compare)
                         .putPOJO("units", units)
@@ -263,7 +275,7 @@ public final class ProtectCommand extends ApplicationCommand {
         }
         List<String> kinds = plan.path("entries").findValuesAsText("kind");
         console.say(
-                kinds.contains("files") || kinds.contains("database")
+                Stream.of("files", "mirror", "database").anyMatch(kinds::contains)
                         ? "protect.plan"
                         : "protect.plan-without-data",
                 plan.path("name").asText(),

@@ -6,6 +6,7 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.service.ServiceConfiguration;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ public record ChangeEffect(Kind kind, String instance, String name) {
         BACKUP_ENDS(false),
         /** The service was removed from the configuration and is stopped at once. */
         SERVICE_ENDS(true),
+        /** Directories enter or leave its mirror, for which the instance restarts once. */
+        MIRROR_CHANGES(true),
         /** The instance is stopped at once on both nodes, and its copies are set aside. */
         INSTANCE_ENDS(true);
 
@@ -88,6 +91,9 @@ public record ChangeEffect(Kind kind, String instance, String name) {
             if (now.copies().flatMap(plan -> plan.database(database.name())).isEmpty()) {
                 effects.add(new ChangeEffect(Kind.BACKUP_ENDS, instance, database.name()));
             }
+        }
+        if (!old.mirrorsLike(now)) {
+            effects.add(new ChangeEffect(Kind.MIRROR_CHANGES, instance, instance));
         }
         if (old.hasClientAddress() != now.hasClientAddress()) {
             for (DatabaseConfiguration database : now.databases()) {

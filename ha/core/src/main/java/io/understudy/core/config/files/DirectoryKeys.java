@@ -4,6 +4,7 @@ import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -123,7 +124,12 @@ public final class DirectoryKeys {
         return NODE_DIRECTORIES.contains(relative.split("/", 2)[0]);
     }
 
-    private static String normalise(String path) {
+    /** Returns whether an absolute path is one of the host's own directories. */
+    public static boolean belongsToHost(String path) {
+        return SYSTEM_DIRECTORIES.contains(path);
+    }
+
+    public static String normalise(String path) {
         return Stream.of(path.split("/"))
                 .filter(name -> !name.isEmpty() && !name.equals("."))
                 .collect(Collectors.joining("/", path.startsWith("/") ? "/" : "", ""));
@@ -131,8 +137,7 @@ public final class DirectoryKeys {
 
     private static void check(Section section, DirectoryConfiguration directory) {
         String path = directory.path();
-        boolean refused =
-                path.startsWith("/") ? SYSTEM_DIRECTORIES.contains(path) : belongsToNode(path);
+        boolean refused = path.startsWith("/") ? belongsToHost(path) : belongsToNode(path);
         if (section.isGood("path") && refused) {
             section.report("path", Phrase.of("files.of-host"), Phrase.of("files.of-host.next"));
         }

@@ -4,6 +4,7 @@ import io.understudy.core.config.address.ConfiguredAddress;
 import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.config.files.MirrorConfiguration;
 import io.understudy.core.config.publish.Publication;
 import io.understudy.core.config.service.Hook;
 import io.understudy.core.config.service.RunsOn;
@@ -13,6 +14,7 @@ import io.understudy.core.config.service.ServiceOrder;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
  * @param jobs the timers, sockets, path units and cron files that run only on the active node
  * @param compare the paths that should be equal on both hosts
  * @param local the paths of which each host keeps its own
+ * @param mirror the directories that are mirrored synchronously
  */
 public record InstanceConfiguration(
         InstanceName name,
@@ -55,7 +58,8 @@ public record InstanceConfiguration(
         DuringMove duringMove,
         List<String> jobs,
         List<String> compare,
-        List<String> local) {
+        List<String> local,
+        Optional<MirrorConfiguration> mirror) {
 
     /** Creates an instance with the defaults for the remaining keys. */
     public InstanceConfiguration(
@@ -85,7 +89,8 @@ public record InstanceConfiguration(
                 DuringMove.HOLD,
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     public InstanceConfiguration {
@@ -113,11 +118,42 @@ public record InstanceConfiguration(
         return jobs.stream().filter(job -> !job.startsWith("/")).toList();
     }
 
-    /** Returns the replicated paths outside the node's data directory. */
+    public List<String> mirroredPaths() {
+        return mirror.map(MirrorConfiguration::paths).orElse(List.of());
+    }
+
+    /** Returns whether a running mirror can go on with the other's settings. */
+    public boolean mirrorsLike(InstanceConfiguration other) {
+        return Set.copyOf(mirroredPaths()).equals(Set.copyOf(other.mirroredPaths()))
+                && mirror.map(MirrorConfiguration::port)
+                        .equals(other.mirror.map(MirrorConfiguration::port));
+    }
+
+    /** Returns the copied directories, and the mirrored ones as if they were copied. */
+    public List<DirectoryConfiguration> directories() {
+        return Stream.concat(
+                        files.stream(),
+                        mirroredPaths().stream()
+                                .map(
+                                        path ->
+                                                new DirectoryConfiguration(
+                                                        path, Duration.ZERO, List.of())))
+                .toList();
+    }
+
+    /** Returns the copied and mirrored paths outside the node's data directory. */
     public List<String> absoluteFiles() {
-        return files.stream()
+        return directories().stream()
                 .map(DirectoryConfiguration::path)
                 .filter(path -> path.startsWith("/"))
+                .toList();
+    }
+
+    /** Returns the names of what is replicated write by write: its mirror and its databases. */
+    public List<String> replicas() {
+        return Stream.concat(
+                        mirror.map(any -> MirrorConfiguration.NAME).stream(),
+                        databases.stream().map(DatabaseConfiguration::name))
                 .toList();
     }
 
@@ -127,7 +163,7 @@ public record InstanceConfiguration(
 
     /** Returns whether only a node with current data may serve it. */
     public boolean hasReplicatedData() {
-        return !databases.isEmpty() || !files.isEmpty();
+        return !databases.isEmpty() || !files.isEmpty() || mirror.isPresent();
     }
 
     /**
@@ -184,7 +220,8 @@ public record InstanceConfiguration(
                 duringMove,
                 jobs,
                 compare,
-                local);
+                local,
+                mirror);
     }
 
     /** Returns whether the instance is standalone. */
@@ -213,7 +250,8 @@ public record InstanceConfiguration(
                 duringMove,
                 jobs,
                 compare,
-                local);
+                local,
+                mirror);
     }
 
     /** Returns the other node of the pair; the same one where there is no other. */
@@ -226,12 +264,10 @@ public record InstanceConfiguration(
         return node.equals(home) || node.equals(backup);
     }
 
-    /**
-     * Returns the names of the replicated databases, and {@code files:} with each replicated path.
-     */
+    /** Returns the {@link #replicas}, and {@code files:} with each copied path. */
     public List<String> replicatedStores() {
         return Stream.concat(
-                        databases.stream().map(DatabaseConfiguration::name),
+                        replicas().stream(),
                         files.stream().map(one -> DirectoryConfiguration.STORE_PREFIX + one.path()))
                 .toList();
     }

@@ -6,6 +6,7 @@ import io.understudy.core.config.database.ColdDatabase;
 import io.understudy.core.config.database.CopyPlan;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.files.DirectoryConfiguration;
+import io.understudy.core.config.files.MirrorConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.GroupConfiguration.Assignment;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -151,6 +152,33 @@ final class ClusterRules {
     private void checkPorts() {
         Map<String, Phrase> users = new HashMap<>();
         for (Place place : places) {
+            place.instance()
+                    .mirror()
+                    .ifPresent(
+                            mirror -> {
+                                Phrase words =
+                                        Phrase.of(
+                                                "database-of",
+                                                MirrorConfiguration.NAME,
+                                                place.instance().name());
+                                Phrase other =
+                                        Optional.ofNullable(
+                                                        context.reservedPorts().get(mirror.port()))
+                                                .orElseGet(
+                                                        () ->
+                                                                otherUser(
+                                                                        place,
+                                                                        users,
+                                                                        mirror.port(),
+                                                                        words));
+                                if (other != null) {
+                                    report(
+                                            place,
+                                            "mirror.port",
+                                            Phrase.of("port-used", mirror.port(), other),
+                                            Phrase.of("choose-port"));
+                                }
+                            });
             for (DatabaseConfiguration database : place.instance().databases()) {
                 int port = database.port();
                 Phrase words = Phrase.of("database-of", database.name(), place.instance().name());
@@ -207,9 +235,13 @@ final class ClusterRules {
                     place.group().value().nodes().stream()
                             .map(node -> byNode.computeIfAbsent(node, n -> new ArrayList<>()))
                             .toList();
-            for (int i = 0; i < place.instance().files().size(); i++) {
-                DirectoryConfiguration directory = place.instance().files().get(i);
-                String key = "files[" + i + "].path";
+            List<DirectoryConfiguration> directories = place.instance().directories();
+            for (int i = 0; i < directories.size(); i++) {
+                DirectoryConfiguration directory = directories.get(i);
+                String key =
+                        i < place.instance().files().size()
+                                ? "files[" + i + "].path"
+                                : "mirror.paths";
                 if (nodes.stream().anyMatch(others -> others.size() == MOST_DIRECTORIES)) {
                     report(
                             place,

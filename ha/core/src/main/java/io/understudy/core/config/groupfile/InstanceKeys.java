@@ -6,6 +6,7 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.database.DatabaseConfiguration.WithoutStandby;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.files.DirectoryKeys;
+import io.understudy.core.config.files.MirrorConfiguration;
 import io.understudy.core.config.group.DuringMove;
 import io.understudy.core.config.group.GroupConfiguration.Assignment;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -157,6 +158,25 @@ final class InstanceKeys {
                 keys.rare("files", DirectoryKeys.KIND, List.of(), i -> i.files())
                         .describe(
                                 "which are [replicated](../operate/file-replication.md) to the standby");
+        Optional<MirrorConfiguration> mirror =
+                keys.optional("mirror", MirrorKeys.KIND, i -> i.mirror())
+                        .describe(
+                                "none",
+                                "directories that are [mirrored synchronously](../operate/mirrors.md)");
+        if (mirror.isPresent()
+                && databases.run().stream()
+                        .anyMatch(
+                                d ->
+                                        d.protection()
+                                                        != DatabaseConfiguration.Protection
+                                                                .SYNCHRONOUS
+                                                || d.name().equals(MirrorConfiguration.NAME))) {
+            // The ledger has one mode for all of an instance's replicas.
+            keys.refuse(
+                    "mirror",
+                    Phrase.of("mirror.with-database"),
+                    Phrase.of("mirror.with-database.next"));
+        }
         if (!files.isEmpty()
                 && databases.run().stream()
                         .anyMatch(d -> d.withoutStandby() == WithoutStandby.WAIT)) {
@@ -197,7 +217,8 @@ final class InstanceKeys {
                                 "paths that [should be equal on both hosts](../operate/protect-application.md#differences-between-the-hosts)"),
                 keys.rare("local", HOST_PATHS, List.of(), i -> i.local())
                         .describe(
-                                "paths that [each host keeps for itself](../operate/protect-application.md#every-path-is-accounted-for)"));
+                                "paths that [each host keeps for itself](../operate/protect-application.md#every-path-is-accounted-for)"),
+                mirror);
     }
 
     private static ValueType<List<String>> textsMatching(String pattern, Phrase next) {

@@ -17,6 +17,9 @@ import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKeys;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
+
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.junit.jupiter.api.Test;
 
 /**
  * The tables of docs/reference/group-file.md are those by which a group file is read. To write them
@@ -79,6 +81,7 @@ class GroupFilePageTest {
         sections.put(
                 "Copies",
                 rows(Map.of(), (Keys<CopyPlan> keys) -> CopyKeys.copies(keys, List.of(), false)));
+        sections.put("Mirror", rows(Map.of(), MirrorKeys::mirror));
         sections.put("Files", rows(Map.of(), DirectoryKeys::directory));
         sections.put("Timers", rows(Map.of(), TimersKeys::timers));
         return sections;
