@@ -21,7 +21,7 @@ public final class LoopDisk implements AutoCloseable {
     /** Large pieces first, then what is left. */
     /** With counts: where the disk has been unmounted meanwhile, it would fill the host's own. */
     private static final String FILL =
-            "{ dd if=/dev/zero bs=1M count=$2; dd if=/dev/zero bs=4k count=$(($2 * 256)); } >> \"$1\" 2>/dev/null; sync -f \"$1\"";
+            "free=$(df -BM --output=avail \"${1%/*}\" | tr -dc 0-9); [ $free -lt 1024 ] || fallocate -l $((free - 16))M \"$1\"; { dd if=/dev/zero bs=1M count=$2; dd if=/dev/zero bs=4k count=$(($2 * 256)); } >> \"$1\" 2>/dev/null; sync -f \"$1\"";
 
     /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: nothing more reaches the device. */
     private static final String STOP_WRITING =

@@ -3,6 +3,7 @@ package io.understudy.systemtests;
 import io.understudy.systemtests.lab.Lab;
 import io.understudy.systemtests.lab.Tool;
 import io.understudy.systemtests.lab.Wires;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,21 @@ final class BootedHost implements Closeable {
 
     private static final int SYSTEM_MEGABYTES = 8192;
 
-    private static final int DATA_MEGABYTES = 1024;
+    /** Room for a dozen mirrors. Only what is written takes memory. */
+    private static final int DATA_MEGABYTES = 16_384;
+
+    /** A container's /dev lacks what a mirror needs. */
+    private static final String DEVICE_NODES =
+            """
+            [Unit]
+            DefaultDependencies=no
+            Before=sysinit.target
+            [Service]
+            Type=oneshot
+            ExecStart=-/bin/mknod /dev/fuse c 10 229
+            ExecStart=/bin/sh -c 'mknod /dev/loop-control c 10 237; for n in $$(seq 0 127); do mknod /dev/loop$$n b 7 $$n; done'
+            """;
+
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private static final String INTERFACES =
@@ -98,6 +113,9 @@ final class BootedHost implements Closeable {
         Files.writeString(
                 etc.resolve("network/interfaces"),
                 INTERFACES.formatted(lab.device(name), Wires.address(name), Wires.GATEWAY_ADDRESS));
+        Path wanted = Files.createDirectories(etc.resolve("systemd/system/sysinit.target.wants"));
+        Path unit = Files.writeString(wanted.resolveSibling("device-nodes.service"), DEVICE_NODES);
+        Files.createSymbolicLink(wanted.resolve(unit.getFileName()), wanted.relativize(unit));
         Files.createDirectory(systemDisk.where().resolve("work"));
         Tool.run("sync -f " + changed);
     }

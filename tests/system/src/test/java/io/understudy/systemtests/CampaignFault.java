@@ -2,8 +2,8 @@ package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.WITNESS;
 
-import io.understudy.systemtests.CampaignNotes.Unsent;
 import io.understudy.systemtests.lab.Wires;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,15 +168,6 @@ enum CampaignFault {
      */
     boolean comesAlone() {
         return this == REVERT_SNAPSHOT || this == POWER_LOSS_OF_BOTH || this == SPLIT_SWITCH;
-    }
-
-    /** Returns what it may do to unsent notes, if no other fault overlaps it. */
-    Unsent unsentNotes() {
-        return switch (this) {
-            case SWITCHOVER, REBOOT, RESTART, RESTART_ON_STANDBY -> Unsent.ARRIVE;
-            case REVERT_SNAPSHOT -> Unsent.ARE_GONE;
-            default -> Unsent.ARE_RECOVERED;
-        };
     }
 
     private boolean appliesToWitness() {

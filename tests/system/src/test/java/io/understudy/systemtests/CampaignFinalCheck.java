@@ -2,11 +2,13 @@ package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.systemtests.CampaignNotes.Note;
 import io.understudy.systemtests.lab.ClientLoop;
 import io.understudy.systemtests.lab.Lab;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,11 +50,7 @@ record CampaignFinalCheck(CampaignSite site) {
     }
 
     private void compareContent() throws IOException {
-        site.hosts().type(ALPHA, "understudy instance sync-files " + CampaignNotes.INSTANCE);
-        for (String node : Layout.NODES) {
-            CampaignNotes.assertStored(
-                    site.notes().acknowledged(), path(node, CampaignNotes.DIRECTORY));
-        }
+        site.notes().assertReadBack();
         for (String instance : CampaignSite.INSTANCES) {
             System.out.println(site.hosts().type(ALPHA, "understudy db compare " + instance));
         }

@@ -1,6 +1,7 @@
 package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.systemtests.NotesConnection.Answer;
 import io.understudy.systemtests.lab.ClientLoop;
 import io.understudy.systemtests.lab.Wires;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The campaign's protected application with files, and what its client may expect of it. */
+/** The campaign's protected application on a mirror, and what its client may expect of it. */
 final class CampaignNotes {
 
     static final String INSTANCE = "notes";
@@ -40,23 +42,10 @@ final class CampaignNotes {
             sync -f /etc
             """;
 
-    /** The default max-lag, and the time to notice a longer lag. */
-    private static final Duration LAG = Duration.ofSeconds(40);
-
     private static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
     private static final long PAUSE_MILLIS = 200;
     private static final int KEPT = 200;
-
-    /** The loss that a trial permits among notes that were not yet replicated. */
-    enum Unsent {
-        /** A planned move sends them first. */
-        ARRIVE,
-        /** They are missing until {@code instance recover-files}. */
-        ARE_RECOVERED,
-        /** They went with the disk. */
-        ARE_GONE
-    }
 
     /** An acknowledged note. */
     record Note(long number, String host, long nanos) {}
@@ -151,36 +140,9 @@ final class CampaignNotes {
                 .toList();
     }
 
-    /**
-     * Fails unless the client reads every acknowledged note back, except those that the manual lets
-     * a failover lose. Returns their number.
-     */
-    int assertReadBack(Unsent unsent) throws IOException {
-        List<Note> expected = acknowledged();
-        List<Note> missing = missing(expected);
-        assertEquals(
-                List.of(),
-                missing.stream()
-                        .filter(note -> unsent == Unsent.ARRIVE || !isWithinLag(note, expected))
-                        .toList(),
-                "acknowledged notes are lost");
-        if (unsent == Unsent.ARE_GONE) {
-            acknowledged.removeAll(missing);
-        } else if (!missing.isEmpty()) {
-            String shown = hosts.type(ALPHA, "understudy instance recover-files " + INSTANCE);
-            assertEquals(List.of(), missing(expected), "notes are still missing after: " + shown);
-        }
-        return missing.size();
-    }
-
-    /** Returns whether it is among the last that its host took before the other one served. */
-    private static boolean isWithinLag(Note note, List<Note> all) {
-        for (int next = all.indexOf(note) + 1; next < all.size(); next++) {
-            if (!all.get(next).host().equals(note.host())) {
-                return all.get(next - 1).nanos() - note.nanos() <= LAG.toNanos();
-            }
-        }
-        return false;
+    /** Fails unless the client reads every acknowledged note back. */
+    void assertReadBack() throws IOException {
+        assertEquals(List.of(), missing(acknowledged()), "acknowledged notes are lost");
     }
 
     /** Fails unless a copy of the application's directory has these notes. */

@@ -2,14 +2,22 @@ package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.WITNESS;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.understudy.systemtests.CampaignNotes.Unsent;
 import io.understudy.systemtests.CampaignSite.Roles;
 import io.understudy.systemtests.lab.ClientLoop;
 import io.understudy.systemtests.lab.Lab;
+
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +36,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.function.Executable;
 
 /**
  * Seeded random faults on packaged hosts, judged by their clients; see docs/internals/testing.md. A
@@ -241,13 +243,12 @@ class FaultCampaignIT {
             } else {
                 sessions.awaitServed();
             }
-            Unsent unsent = alone ? first.fault().unsentNotes() : Unsent.ARE_RECOVERED;
+            site.notes().assertReadBack();
             outcome =
-                    "no write for %d ms\tno note for %d ms\t%d unsent notes"
+                    "no write for %d ms\tno note for %d ms"
                             .formatted(
                                     load.outageSince(began).toMillis(),
-                                    site.notes().outageSince(began).toMillis(),
-                                    site.notes().assertReadBack(unsent));
+                                    site.notes().outageSince(began).toMillis());
         }
         deleteMostRows(site);
         site.notes().deleteOld();
@@ -341,8 +342,7 @@ class FaultCampaignIT {
         CampaignNotes.Note note = site.notes().acknowledged().get(0);
         String file = CampaignNotes.DIRECTORY + "/" + note.number();
         site.hosts().type(note.host(), "mv " + file + " moved");
-        assertCaught(
-                "acknowledged notes are lost", () -> site.notes().assertReadBack(Unsent.ARE_GONE));
+        assertCaught("acknowledged notes are lost", () -> site.notes().assertReadBack());
         site.hosts().type(note.host(), "mv moved " + file);
     }
 
