@@ -93,6 +93,8 @@ public final class Standby {
     }
 
     private void begin(long bytes) throws IOException {
+        // The comparison has seen writes of the last connection, which the redo log will not have.
+        copy.sync();
         collecting = copy.state().usable() && mayCollect && copy.redo().hasRoom(bytes);
         mayCollect = true;
         if (!collecting) {
