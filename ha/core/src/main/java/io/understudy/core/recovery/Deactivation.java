@@ -101,9 +101,17 @@ final class Deactivation {
 
     static void duties(Turn t) {
         LeaseKeeping.renew(t);
+        if (t.s.running.filter(running -> running.step() == Step.SERVICES_STOP).isPresent()) {
+            LedgerEntry entry = t.s.ledger.entry().orElseThrow();
+            ReplicationKeeping.whileServicesStop(
+                    t,
+                    entry.withAssigned(t.self(), entry.reason(), entry.parked())
+                            .withInSync(Set.of(t.self())));
+        }
         if (!t.stepIdle() || !t.ledgerIdle() || !t.reached(t.s.ledger.due())) {
             return;
         }
+        t.s.aloneWhileStopping = false;
         MoveState.Move move = t.s.move.current().orElseThrow();
         switch (t.s.move.stage()) {
             case RECORD -> t.writeLedger(intent(t, move));
@@ -147,6 +155,13 @@ final class Deactivation {
     static void recorded(Turn t, LedgerEntry entry, Ledger.Written w) {
         if (w == Ledger.Written.REFUSED) {
             LeaseKeeping.lose(t, Phrase.of("host.later-tenure"));
+            return;
+        }
+        if (t.s.aloneWhileStopping) {
+            t.s.ledger.learn(Optional.of(entry));
+            t.s.ledger.leaveInSync(entry.inSync());
+            t.s.replication = Replication.RELAXING;
+            t.tell(EventCode.UNPROTECTED, Map.of("node", t.peer().value()));
             return;
         }
         if (PlannedMove.copying(t)) {

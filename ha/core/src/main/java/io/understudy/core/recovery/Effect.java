@@ -4,6 +4,7 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.time.Moment;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,12 @@ public sealed interface Effect {
      * step that runs.
      */
     record Execute(long ticket, Step step, Epoch epoch) implements Effect {}
+
+    /**
+     * Let commits go on without the standby, so that services that write as they stop can end. It
+     * counts only while {@link Step#SERVICES_STOP} runs, and is not answered.
+     */
+    record Relax(Epoch epoch) implements Effect {}
 
     /** Let the peers know at once that the lease has changed hands. */
     record Nudge() implements Effect {}

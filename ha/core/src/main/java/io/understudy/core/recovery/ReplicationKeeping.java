@@ -7,6 +7,7 @@ import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +142,26 @@ final class ReplicationKeeping {
                     relax(t);
                 }
             }
+        }
+    }
+
+    /** Services that write as they stop must not wait for a standby that is gone. */
+    static void whileServicesStop(Turn t, LedgerEntry alone) {
+        observe(t);
+        if (!t.settings.data().synchronous()
+                || t.s.replication == Replication.ALONE
+                || !gone(t)
+                || !mayGoAlone(t)
+                || !t.ledgerIdle()) {
+            return;
+        }
+        if (t.s.replication != Replication.RELAXING && t.reached(t.s.ledger.due())) {
+            t.s.replication = Replication.RECORDING_ALONE;
+            t.s.aloneWhileStopping = true;
+            t.writeLedger(alone);
+        } else if (t.s.replication == Replication.RELAXING && t.reached(t.s.replicateDue)) {
+            t.s.replicateDue = t.now.plus(RETRY);
+            t.add(new Effect.Relax(alone.epoch()));
         }
     }
 

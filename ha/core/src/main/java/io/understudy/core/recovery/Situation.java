@@ -8,6 +8,7 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -81,6 +82,10 @@ public final class Situation implements Cloneable {
 
     Moment mendDue;
     Moment replicateDue;
+
+    /** Whether the last write to the ledger only records that a stopping node is alone. */
+    boolean aloneWhileStopping;
+
     Optional<Event.HoldTime> hold = Optional.empty();
     boolean holdReminded;
     Epoch followed = Epoch.NONE;

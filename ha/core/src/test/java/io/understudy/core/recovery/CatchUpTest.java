@@ -279,4 +279,25 @@ class CatchUpTest {
 
         assertMoved(b);
     }
+
+    @Test
+    void aServiceThatWritesAsItStopsDoesNotWaitForALostStandby() {
+        Bench b = serving(ALPHA, false);
+        b.slow = Optional.of(Step.SERVICES_STOP);
+        b.ask(OperatorAction.SWITCHOVER);
+        b.advance(MOMENT);
+        b.ledgerAnswers = false;
+        b.standbyAttached = false;
+        b.advance(Duration.ofSeconds(10));
+        assertFalse(b.effects.stream().anyMatch(Effect.Relax.class::isInstance));
+
+        b.ledgerAnswers = true;
+        b.advance(Duration.ofSeconds(10));
+        assertTrue(b.effects.stream().anyMatch(Effect.Relax.class::isInstance));
+        assertEquals(Set.of(ALPHA), b.turn().inSync());
+        b.failing.add(Step.AWAIT_APPLIED);
+        b.endSlowStep();
+        b.advance(MOMENT);
+        assertServesOn(b);
+    }
 }

@@ -1,5 +1,6 @@
 package io.understudy.core.simulation;
 
+import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.recovery.Effect;
 import io.understudy.core.recovery.Event;
@@ -54,6 +55,10 @@ final class Shell {
             node.guard.delegate(sim.leases.member(node), d);
         } else if (effect instanceof Effect.Execute e) {
             node.lane.execute(e);
+        } else if (effect instanceof Effect.Relax) {
+            if (node.copy.role == DatabaseRole.PRIMARY && !node.diskHangs()) {
+                node.copy.relax();
+            }
         } else if (effect instanceof Effect.Nudge) {
             sim.nudge(node);
 

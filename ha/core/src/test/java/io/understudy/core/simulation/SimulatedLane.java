@@ -9,6 +9,7 @@ import io.understudy.core.recovery.Settings;
 import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.Optional;
 
@@ -35,6 +36,7 @@ final class SimulatedLane {
             finish(mine, Duration.ofMillis(1), e, () -> Optional.of(StepOutcome.FAILED));
             return;
         }
+        long began = node.world.now();
         switch (e.step()) {
             case DATABASE_CREATE, DATABASE_PRIMARY ->
                     finish(mine, world.between(80, 600), e, () -> primary(e));
@@ -46,6 +48,14 @@ final class SimulatedLane {
                             world.between(20, 200),
                             e,
                             () -> {
+                                // A service writes as it stops, until its time limit.
+                                if (node.servicesUp
+                                        && node.copy.role == DatabaseRole.PRIMARY
+                                        && node.copy.mode == ReplicationMode.SYNCHRONOUS
+                                        && !node.peerNode().copy.streaming(node.copy)
+                                        && world.now() < began + 4_000_000_000L) {
+                                    return Optional.empty();
+                                }
                                 node.servicesUp = false;
                                 return Optional.of(StepOutcome.DONE);
                             });

@@ -68,6 +68,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -88,6 +90,8 @@ public final class InstanceParts implements AutoCloseable {
     private static final Duration JOB_STOP_LIMIT = Duration.ofSeconds(1);
 
     private final Instances made;
+    private final Lock relaxing = new ReentrantLock();
+    private volatile boolean servicesStopping;
     private volatile InstanceConfiguration configured;
     private volatile Settings settings;
     private volatile Optional<Member> partner;
@@ -504,7 +508,7 @@ public final class InstanceParts implements AutoCloseable {
         return switch (step.step()) {
             case DATABASE_CREATE, DATABASE_PRIMARY -> primary(step);
             case SERVICES_START -> startServices(step.epoch());
-            case SERVICES_STOP -> stopServices(step.epoch());
+            case SERVICES_STOP -> stopServicesAndLetRelax(step.epoch());
             case DATABASE_STOP -> stopDatabases(step.epoch());
             case KILL -> kill(step.epoch());
             case FREEZE -> freeze();
@@ -783,6 +787,39 @@ public final class InstanceParts implements AutoCloseable {
             engine.replicate(epoch, mode, limit);
         }
         return StepOutcome.DONE;
+    }
+
+    private StepOutcome stopServicesAndLetRelax(Epoch epoch) throws Exception {
+        servicesStopping = true;
+        try {
+            return stopServices(epoch);
+        } finally {
+            servicesStopping = false;
+            // No later step may be overtaken by the change of mode.
+            relaxing.lockInterruptibly();
+            relaxing.unlock();
+        }
+    }
+
+    /** See {@link Effect.Relax}. */
+    public void relaxWhileStopping(Epoch epoch) {
+        if (!relaxing.tryLock()) {
+            return;
+        }
+        try {
+            if (servicesStopping) {
+                replicate(epoch, ReplicationMode.ASYNCHRONOUS, settings.timers().stopLimit());
+            }
+        } catch (DatabaseException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "commits still wait for the standby: {0}",
+                    e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            relaxing.unlock();
+        }
     }
 
     private StepOutcome stopDatabases(Epoch epoch)

@@ -436,6 +436,8 @@ public final class InstanceLoop implements AutoCloseable {
                 around.guard().leases().ifPresent(guard -> guard.discard(instance));
             }
             lane.execute(e);
+        } else if (effect instanceof Effect.Relax relax) {
+            around.workers().execute(() -> parts.relaxWhileStopping(relax.epoch()));
         } else if (effect instanceof Effect.Nudge) {
             all.nudge();
         } else if (effect instanceof Effect.Tell t) {
