@@ -5,6 +5,10 @@ import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
@@ -14,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -151,20 +155,25 @@ class MirrorPowerLossIT extends ApplicationPair {
     }
 
     /** Checks a copy of each image of a host that is off. */
-    private void assertFileSystemsClean(String host) {
+    private void assertFileSystemsClean(String host) throws IOException {
         for (String instance : INSTANCES) {
-            run(
-                    CLIENT,
-                    "cp --sparse=always %s/databases/%s/mirror/data/image %3$s; e2fsck -pE journal_only %3$s; e2fsck -fn %3$s"
-                            .formatted(
-                                    hosts.server(host).dataDisk().where(),
-                                    instance,
-                                    directory.resolve("image")));
+            CommandResult check =
+                    Command.of(
+                                    "sh",
+                                    "-ec",
+                                    "cp --sparse=always \"$0\" \"$1\"; e2fsck -pE journal_only \"$1\"; e2fsck -fn \"$1\"",
+                                    hosts.server(host).dataDisk().where()
+                                            + "/databases/"
+                                            + instance
+                                            + "/mirror/data/image",
+                                    directory.resolve("image").toString())
+                            .run(Duration.ofMinutes(5));
+            assertTrue(check.succeeded(), check::output);
         }
     }
 
     private void underWrites(String name, Fault fault) throws IOException {
-        Path file = directory.resolve(name);
+        String file = "/tmp/" + name;
         String writers = script("writers.py").replaceFirst("^sh", "timeout 900 python3");
         String process =
                 run(
@@ -184,7 +193,7 @@ class MirrorPowerLossIT extends ApplicationPair {
         } finally {
             run(CLIENT, "kill " + process);
         }
-        acknowledged.addAll(Files.readAllLines(file));
+        acknowledged.addAll(run(CLIENT, "cat " + file).lines().toList());
         gather();
         assertAllPresent(name);
     }
