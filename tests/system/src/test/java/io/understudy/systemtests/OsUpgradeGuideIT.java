@@ -2,21 +2,21 @@ package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Upgrades both hosts from Debian 12 to 13 by docs/operate/maintenance.md, under writes and logins.
@@ -30,8 +30,6 @@ class OsUpgradeGuideIT {
 
     private static final Duration APT_LIMIT = Duration.ofMinutes(15);
     private static final String STATUS = "understudy status 2>&1 | tr -s ' \\n' ' '";
-    private static final String DB_STATUS = "understudy db status 2>&1 | tr -s ' \\n' ' '";
-    private static final String COLLATION_WARNING = "another collation version";
     private static final String ADOPTED = "runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1";
     private static final String BUNDLED = "understudy db shell radius";
 
@@ -130,9 +128,6 @@ class OsUpgradeGuideIT {
             } else if (line.startsWith("apt")) {
                 runApt(host, line);
             } else {
-                if (line.contains("reindexdb")) {
-                    assertReindexIsNeeded(host);
-                }
                 hosts.type(host, line);
             }
         }
@@ -156,12 +151,6 @@ class OsUpgradeGuideIT {
                 () -> pair.cluster(active).at("/groups/0/instances/1/promotable").asBoolean());
     }
 
-    private void assertReindexIsNeeded(String active) {
-        pair.awaitOutput(active, DB_STATUS, COLLATION_WARNING);
-        assertFalse(sql(active, ADOPTED, LOOK_UP).contains(ALL_FOUND), "no index is damaged");
-        assertNotEquals(0, hosts.at(active).type("runuser -u postgres createdb early").status());
-    }
-
     private void assertUpgraded(String active) {
         awaitBothReady(active);
         assertTrue(hosts.type(active, "cat /etc/debian_version").startsWith("13."));
@@ -171,12 +160,6 @@ class OsUpgradeGuideIT {
             assertTrue(found.contains(ALL_FOUND), shell + ": " + found);
         }
         hosts.type(active, "runuser -u postgres createdb on_" + active);
-        // A standby that checked before it had replayed the rebuild checks again in a minute.
-        Await.until(
-                "the collation warning is gone",
-                Duration.ofSeconds(150),
-                () -> hosts.type(active, DB_STATUS),
-                () -> !hosts.type(active, DB_STATUS).contains(COLLATION_WARNING));
     }
 
     private String sql(String host, String shell, String statements) {

@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Puts together what faces show: members and groups, and of each instance one {@link Sighting}. */
 public record ClusterViews(
@@ -304,7 +305,16 @@ public record ClusterViews(
                 g.instances().stream().map(i -> sightings.get(i.name().value())).toList();
         Timers timers = casting.inForce(g.timers());
         Map<String, List<String>> unreplicated =
-                alarms.objectsByInstance(PathMonitor.NOT_REPLICATED);
+                new HashMap<>(alarms.objectsByInstance(PathMonitor.NOT_REPLICATED));
+        alarms.objectsByInstance(HostFaults.UNPROTECTED)
+                .forEach(
+                        (instance, objects) ->
+                                unreplicated.merge(
+                                        instance,
+                                        objects,
+                                        (paths, tables) ->
+                                                Stream.concat(paths.stream(), tables.stream())
+                                                        .toList()));
         List<ClusterView.NodeState> states = new ArrayList<>();
         for (NodeName n : g.nodes()) {
             Optional<NodeStatus> worst =

@@ -12,7 +12,9 @@ import io.understudy.core.peer.PeerFacts;
 import io.understudy.host.load.Overload;
 import io.understudy.node.instance.InstanceParts;
 import io.understudy.storage.replica.DatabaseEvents;
+import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
 
 /** Turns what a node knows of its links, its guard and its instances into faults. */
 public record HostFaults(String node) {
+    /** The alarm about a database's data that a standby in sync does not protect. */
+    static final String UNPROTECTED = "DATABASE_NOT_PROTECTED";
 
     /** Returns the lost links. Both ends return equal faults, so each link is one alarm. */
     public List<Fault> links(Collection<PeerFacts> peers) {
@@ -83,6 +87,17 @@ public record HostFaults(String node) {
             Optional.ofNullable(parts.engine(database.name()))
                     .flatMap(engine -> database(database.name(), engine.events()))
                     .ifPresent(faults::add);
+            Optional.ofNullable(parts.engine(database.name()))
+                    .flatMap(DatabaseReplica::unprotected)
+                    .ifPresent(
+                            why ->
+                                    faults.add(
+                                            Fault.of(
+                                                            UNPROTECTED,
+                                                            Severity.WARNING,
+                                                            database.name(),
+                                                            why.asClause())
+                                                    .about(why.values().get(0).toString())));
         }
         return faults.stream()
                 .map(fault -> fault.inInstance(instance.name().value()).onNode(node))

@@ -2,6 +2,7 @@ package io.understudy.storage.mariadb;
 
 import io.understudy.os.io.Streams;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -96,7 +97,9 @@ public final class BinlogEvents {
         return OF_FILE.contains(type());
     }
 
-    /** Returns the time of the commit. MariaDB records the second in which its statement began. */
+    /**
+     * Returns the time of the commit. For MariaDB it is a whole second; see {@link CommitTimes}.
+     */
     Instant time() {
         if (type() == MYSQL_GTID) {
             // Seven bytes each: the time on this server, and if its top bit is set, the original
@@ -106,6 +109,24 @@ public final class BinlogEvents {
             return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
         }
         return Instant.ofEpochSecond(Integer.toUnsignedLong(head.getInt(0)));
+    }
+
+    /** Gives MariaDB's first event of a transaction a later time, if that is later. */
+    void postpone(long second) {
+        if (second > time().getEpochSecond()) {
+            int end = head.capacity() - Integer.BYTES;
+            boolean hasChecksum = head.getInt(end) == checksum(end);
+            head.putInt(0, (int) second);
+            if (hasChecksum) {
+                head.putInt(end, checksum(end));
+            }
+        }
+    }
+
+    private int checksum(int length) {
+        CRC32 sum = new CRC32();
+        sum.update(head.array(), 0, length);
+        return (int) sum.getValue();
     }
 
     /** Returns whether the transaction is certainly from before a time. */

@@ -7,6 +7,7 @@ import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.DegradedCondition;
 import io.understudy.storage.replica.PeriodicTask;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class Housekeeping {
               'tx_isolation', 'transaction_isolation', 'wait_timeout', 'skip_name_resolve', 'require_secure_transport')
             """;
 
-    /** The query for MEMORY tables opens every table's definition. */
+    /** The query for the tables' engines opens every table's definition. */
     private static final Duration TABLES_INTERVAL = Duration.ofMinutes(1);
 
     private static final String TABLES =
@@ -53,7 +54,7 @@ final class Housekeeping {
     private final DegradedCondition lowSpace;
     private volatile Optional<Phrase> difference = Optional.empty();
     private volatile Optional<Phrase> warning = Optional.empty();
-    private volatile Optional<Phrase> inMemory = Optional.empty();
+    private volatile Optional<Phrase> notInnoDb = Optional.empty();
 
     Housekeeping(
             ReplicationChannel replica,
@@ -74,8 +75,8 @@ final class Housekeeping {
     Optional<Phrase> check(DatabaseRole role) {
         task.startIfDue(() -> run(role == DatabaseRole.PRIMARY));
         if (role == DatabaseRole.PRIMARY) {
-            tablesTask.startIfDue(this::findMemoryTables);
-            return warning.or(() -> inMemory);
+            tablesTask.startIfDue(this::findOtherEngines);
+            return warning.or(() -> notInnoDb);
         }
         return warning.or(() -> role == DatabaseRole.STANDBY ? difference : Optional.empty());
     }
@@ -84,12 +85,19 @@ final class Housekeeping {
         return replica.own().column(TABLES.formatted(replica.server().dialect().uncopiedEngines()));
     }
 
-    private void findMemoryTables() {
+    /** Returns the tables that a crash can empty, damage, or leave different on the two nodes. */
+    Optional<Phrase> unprotected() {
+        return notInnoDb;
+    }
+
+    private void findOtherEngines() {
         try {
-            inMemory =
-                    UncopiedTables.notice(uncopiedTables(replica), "ALTER TABLE ... ENGINE=InnoDB");
+            notInnoDb =
+                    UncopiedTables.notice(
+                            replica.own().column(TABLES.formatted("engine <> 'InnoDB'")),
+                            "ALTER TABLE ... ENGINE=InnoDB");
         } catch (SQLException e) {
-            LOG.log(System.Logger.Level.DEBUG, "MEMORY tables are looked for later", e);
+            LOG.log(System.Logger.Level.DEBUG, "the tables' engines are checked later", e);
         }
     }
 

@@ -4,6 +4,7 @@ import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,6 +25,13 @@ final class MariaDbBinaryLog extends BinaryLog {
     /** The end of the last transaction that is committed, and so has reached the standby. */
     private record Committed(String file, long offset) {}
 
+    private final CommitTimes times =
+            new CommitTimes(
+                    () -> {
+                        Committed end = committed();
+                        return CommitTimes.position(end.file(), end.offset());
+                    });
+
     MariaDbBinaryLog(DatabasePlace place, AdoptedServer host, Connections own) {
         super(place, host, own);
     }
@@ -31,6 +39,7 @@ final class MariaDbBinaryLog extends BinaryLog {
     @Override
     public String position() throws DatabaseException {
         try {
+            times.keep();
             Committed end = committed();
             return position(end.file(), end.offset());
         } catch (IOException | SQLException e) {
@@ -62,6 +71,7 @@ final class MariaDbBinaryLog extends BinaryLog {
     @Override
     public End read(String from, OutputStream out) throws DatabaseException {
         try {
+            times.keep();
             Committed end = committed();
             GtidPosition start = GtidPosition.parse(gtids(from));
             // With the server's ID, a GTID shows that this is the history in which it was read.
@@ -88,13 +98,18 @@ final class MariaDbBinaryLog extends BinaryLog {
         }
     }
 
-    private static void copy(
+    private void copy(
             Path file, long length, GtidPosition start, Set<String> unseen, OutputStream out)
             throws IOException {
         try (InputStream in = open(file)) {
             BinlogEvents events = new BinlogEvents(in, length - BinlogEvents.MAGIC.length);
             boolean wanted = false;
-            while (events.next()) {
+            for (long offset = BinlogEvents.MAGIC.length; events.next(); offset += events.size()) {
+                if (events.beginsTransaction()) {
+                    events.postpone(
+                            times.notBefore(
+                                    CommitTimes.position(file.getFileName().toString(), offset)));
+                }
                 if (events.beginsTransaction() || events.listsGtids()) {
                     events.gtids().forEach(unseen::remove);
                     wanted = !start.covers(events.position());

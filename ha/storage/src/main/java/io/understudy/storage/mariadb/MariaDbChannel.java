@@ -7,6 +7,7 @@ import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Replication of MariaDB, which discards its relay log unless it is replayed by hand. */
 final class MariaDbChannel extends ReplicationChannel {
+    private final MariaDbBinaryLog binaryLog = new MariaDbBinaryLog(place, host, own);
+
     MariaDbChannel(DatabasePlace place, AdoptedServer host, MariaDbServer server, Connections own) {
         super(place, host, server, own);
     }
@@ -181,7 +184,7 @@ final class MariaDbChannel extends ReplicationChannel {
 
     @Override
     protected ChangeLog changeLog() {
-        return new MariaDbBinaryLog(place, host, own);
+        return binaryLog;
     }
 
     @Override

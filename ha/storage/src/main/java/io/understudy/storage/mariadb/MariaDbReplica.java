@@ -289,6 +289,11 @@ public final class MariaDbReplica implements DatabaseReplica {
     }
 
     @Override
+    public Optional<Phrase> unprotected() {
+        return role == DatabaseRole.PRIMARY ? housekeeping.unprotected() : Optional.empty();
+    }
+
+    @Override
     public CopyHistory history() {
         return history;
     }

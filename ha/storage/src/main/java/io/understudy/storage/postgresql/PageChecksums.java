@@ -1,6 +1,7 @@
 package io.understudy.storage.postgresql;
 
 import io.understudy.text.SingleLine;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -70,8 +71,10 @@ final class PageChecksums {
 
     private final Path data;
 
-    /** A page that has changed since is replaced from the log. 0 if the pages have no checksums. */
+    /** A page that has changed since is replaced from the log. 0 for another layout of pages. */
     private final long backupStart;
+
+    private final boolean hasChecksums;
 
     /** The offset of the first bad page, by file. */
     private final Map<String, Long> suspects = new TreeMap<>();
@@ -79,13 +82,13 @@ final class PageChecksums {
     /** Call it when the backup has begun. */
     PageChecksums(Path data, Connection connection) throws SQLException {
         this.data = data;
+        hasChecksums = Queries.truth(connection, "SELECT current_setting('data_checksums') = 'on'");
         backupStart =
                 Queries.text(
                                 connection,
                                 """
     SELECT redo_lsn - '0/0' FROM pg_control_checkpoint()
-    WHERE current_setting('data_checksums') = 'on'
-    AND current_setting('block_size') = '8192' AND current_setting('segment_size') = '1GB'
+    WHERE current_setting('block_size') = '8192' AND current_setting('segment_size') = '1GB'
     """)
                         .map(Long::parseLong)
                         .orElse(0L);
@@ -118,7 +121,22 @@ final class PageChecksums {
         boolean replayed = changed >= backupStart && changed - backupStart < 1L << 44;
         return !unused
                 && !replayed
-                && Short.toUnsignedInt(page.getShort(8)) != checksum(page, block);
+                && (hasChecksums
+                        ? Short.toUnsignedInt(page.getShort(8)) != checksum(page, block)
+                        : !hasSaneHeader(page));
+    }
+
+    /** The server refuses a page whose flags or offsets are impossible. */
+    private static boolean hasSaneHeader(ByteBuffer page) {
+        int lower = Short.toUnsignedInt(page.getShort(12));
+        int upper = Short.toUnsignedInt(page.getShort(14));
+        int special = Short.toUnsignedInt(page.getShort(16));
+        return (page.getShort(10) & ~7) == 0
+                && upper > 0
+                && lower <= upper
+                && upper <= special
+                && special <= PAGE
+                && special % 8 == 0;
     }
 
     private static int checksum(ByteBuffer page, int block) {

@@ -10,6 +10,7 @@ import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -79,6 +80,20 @@ record PostgresBaseBackups(
     public List<String> uncopiedTables() throws DatabaseException {
         try {
             return UnloggedTables.find(own);
+        } catch (SQLException e) {
+            throw new DatabaseException("storage.no-answer", place, e);
+        }
+    }
+
+    @Override
+    public boolean lacksChecksums() throws DatabaseException {
+        try {
+            return own.run(
+                    CONNECT,
+                    connection ->
+                            Queries.truth(
+                                    connection,
+                                    "SELECT current_setting('data_checksums') = 'off'"));
         } catch (SQLException e) {
             throw new DatabaseException("storage.no-answer", place, e);
         }

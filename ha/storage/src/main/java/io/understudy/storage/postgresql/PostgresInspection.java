@@ -6,6 +6,7 @@ import io.understudy.os.process.CommandResult;
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.adoption.Inspection;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks a site's PostgreSQL before its adoption, with the site's own psql. */
@@ -87,10 +87,8 @@ public final class PostgresInspection {
             throw new PhrasedIOException("adopt.version", version, OLDEST + " - " + NEWEST);
         }
         String libc = found.run(List.of("getconf", "GNU_LIBC_VERSION"), Map.of()).lastLine();
-        Matcher icu =
-                Pattern.compile("libicuuc\\.so\\.(\\d+)")
-                        .matcher(found.run(List.of("ldd", postgres), Map.of()).output());
-        found.collation(libc + (icu.find() ? ", ICU " + icu.group(1) : ""));
+        found.collation(
+                TextIndexes.describe(libc, found.run(List.of("ldd", postgres), Map.of()).output()));
     }
 
     private void listExtensions() throws IOException {
@@ -163,8 +161,7 @@ public final class PostgresInspection {
         found.problemWith(
                 "adopt.tablespaces",
                 query("postgres", "SELECT spcname FROM pg_tablespace WHERE spcname !~ '^pg_'"));
-        found.warningWith(
-                "heard.check-not-waiting", query("postgres", AdoptedWarnings.NOT_WAITING));
+        found.warningWith("heard.check-not-waiting", query("postgres", LoweredCommits.NAMES));
         found.warningWith(
                 "heard.check-slots",
                 query(
@@ -175,6 +172,9 @@ public final class PostgresInspection {
                 query(
                         "postgres",
                         "SELECT name FROM pg_settings WHERE setting <> 'on' AND name IN ('fsync', 'full_page_writes', 'synchronous_commit')"));
+        if (query("postgres", "SHOW data_checksums").contains("off")) {
+            found.warning("heard.check-no-checksums");
+        }
         String walSize = "SELECT pg_size_bytes(current_setting('max_wal_size'))";
         found.reserve(SLOT_LIMIT + Long.parseLong(query("postgres", walSize).get(0)));
         checkDatabases();

@@ -182,7 +182,7 @@ public final class PostgresReplica implements DatabaseReplica {
                         place, directory, binaries, server, own, adoption, this::isRunningPrimary);
         this.standbyCheck = new StandbyCheck(place, own, workers, nanos);
         this.history = new PostgresHistory(directory, new ConfirmedPosition(place, workers, nanos));
-        this.upkeep = new Upkeep(place, settings, server, own, gate, workers, nanos);
+        this.upkeep = new Upkeep(place, settings, server, own, gate, events, workers, nanos);
     }
 
     private void cutCopying() {
@@ -238,6 +238,11 @@ public final class PostgresReplica implements DatabaseReplica {
     }
 
     @Override
+    public Optional<Phrase> unprotected() {
+        return role == DatabaseRole.PRIMARY ? upkeep.unprotected() : Optional.empty();
+    }
+
+    @Override
     public CopyHistory history() {
         return history;
     }
@@ -274,6 +279,9 @@ public final class PostgresReplica implements DatabaseReplica {
                 deadline -> {
                     primaryCommand.make(mode, create, deadline);
                     markPrimary(epoch);
+                    if (role != DatabaseRole.PRIMARY) {
+                        upkeep.beforeClients();
+                    }
                     role = DatabaseRole.PRIMARY;
                     observation.renewed();
                     return null;

@@ -1,13 +1,16 @@
 package io.understudy.storage.postgresql;
 
+import io.understudy.core.config.database.DatabaseConfiguration.Protection;
 import io.understudy.core.database.DatabaseRole;
 import io.understudy.core.database.UncopiedTables;
 import io.understudy.host.process.ChildKind;
 import io.understudy.storage.replica.CommandGate;
+import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,11 +56,14 @@ final class Upkeep {
     private final LongSupplier nanos;
     private final AtomicBoolean busy = new AtomicBoolean();
     private final LocalDifference difference;
+    private final LoweredCommits commits;
+    private final TextIndexes indexes;
     private volatile long dueAt;
     private volatile long compareAt;
     private volatile Optional<Phrase> differs = Optional.empty();
     private volatile Optional<Phrase> warning = Optional.empty();
     private volatile List<String> unlogged = List.of();
+    private volatile List<String> notWaiting = List.of();
     private volatile Optional<Waiting> waiting = Optional.empty();
 
     /** Settings that count from the next start on, and the process for which that was found. */
@@ -69,6 +75,7 @@ final class Upkeep {
             PostgresServer server,
             Sessions own,
             CommandGate gate,
+            DatabaseEvents events,
             Executor workers,
             LongSupplier nanos) {
         this.place = place;
@@ -78,6 +85,8 @@ final class Upkeep {
         this.gate = gate;
         this.workers = workers;
         this.nanos = nanos;
+        this.commits = new LoweredCommits(place, own, events);
+        this.indexes = new TextIndexes(place, server, own, events, nanos);
         this.difference = new LocalDifference(place, own);
         this.dueAt = nanos.getAsLong();
         this.compareAt = dueAt;
@@ -120,19 +129,59 @@ final class Upkeep {
         }
     }
 
+    /**
+     * Corrects a site's data on a new primary, before clients are sent to it. A failure is repeated
+     * later.
+     */
+    void beforeClients() {
+        indexes.reset();
+        compareAt = nanos.getAsLong();
+        try {
+            if (place.isAdopted()) {
+                correct();
+            }
+        } catch (SQLException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0}: its indexes and roles are checked later ({1})",
+                    place,
+                    e.getMessage());
+        }
+    }
+
+    private void correct() throws SQLException {
+        if (place.isAdopted()) {
+            indexes.check();
+        }
+        notWaiting =
+                place.database().protection() == Protection.SYNCHRONOUS
+                        ? commits.reset()
+                        : List.of();
+    }
+
+    /** Returns what a failover would lose or get wrong although the standby is in sync. */
+    Optional<Phrase> unprotected() {
+        return UncopiedTables.notice(unlogged, "ALTER TABLE ... SET LOGGED")
+                .or(() -> named("heard.sessions-not-waiting", notWaiting))
+                .or(() -> named("heard.indexes-outdated", indexes.outdated()));
+    }
+
+    private static Optional<Phrase> named(String key, List<String> names) {
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Phrase.of(key, UncopiedTables.list(names)));
+    }
+
     private void compare(boolean primary) {
         try {
             Optional<Upstream> upstream = settings.follows();
-            Optional<Phrase> collation =
-                    upstream.isPresent() && place.isAdopted()
-                            ? own.run(
-                                    ANSWER,
-                                    connection -> AdoptedWarnings.collation(place, connection))
-                            : Optional.empty();
-            differs =
-                    collation.isEmpty() && upstream.isPresent()
-                            ? difference.find(upstream.get())
-                            : collation;
+            if (place.isAdopted()) {
+                indexes.libraries();
+            }
+            if (primary) {
+                correct();
+            }
+            differs = upstream.isPresent() ? difference.find(upstream.get()) : Optional.empty();
             if (upstream.isEmpty() && place.isAdopted()) {
                 warning = own.run(ANSWER, connection -> AdoptedWarnings.find(place, connection));
             }

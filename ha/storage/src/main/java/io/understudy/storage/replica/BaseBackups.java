@@ -32,4 +32,9 @@ public interface BaseBackups {
     default Optional<String> damage() throws IOException {
         return Optional.empty();
     }
+
+    /** Returns whether the engine could have checksums for its pages, and has none. */
+    default boolean lacksChecksums() throws DatabaseException {
+        return false;
+    }
 }

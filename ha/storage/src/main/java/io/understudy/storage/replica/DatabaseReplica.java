@@ -2,6 +2,7 @@ package io.understudy.storage.replica;
 
 import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.lease.Epoch;
+import io.understudy.text.Phrase;
 
 import java.io.OutputStream;
 import java.sql.SQLException;
@@ -61,4 +62,10 @@ public interface DatabaseReplica extends Replica {
 
     /** Returns how a service reaches this database. */
     DatabaseAccess access();
+
+    /**
+     * Returns what a failover from this primary would lose although the standby is in sync. The
+     * first value names it. Does not block.
+     */
+    Optional<Phrase> unprotected();
 }

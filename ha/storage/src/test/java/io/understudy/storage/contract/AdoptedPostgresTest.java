@@ -1,8 +1,10 @@
 package io.understudy.storage.contract;
 
 import static io.understudy.storage.contract.EnginePair.LIMIT;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -13,6 +15,12 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.host.Wait;
 import io.understudy.host.process.StopMode;
 import io.understudy.storage.adoption.ServerSurvey;
+import io.understudy.storage.replica.DatabaseEvent;
+import io.understudy.storage.snapshot.Sql;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +34,6 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** With the distribution's PostgreSQL, or the {@code bin} that the property below names. */
 @Tag("full")
@@ -223,5 +229,56 @@ class AdoptedPostgresTest extends AdoptionContract {
                 PosixFilePermissions.fromString("r--------"));
         assertTrue(alpha.follow(2, 0).seeded());
         assertEquals(List.of("1", "3"), alpha.sql("SELECT id FROM items ORDER BY id"));
+    }
+
+    @Test
+    void aPromotionWithOtherLibrariesRebuildsTheTextIndexesFirst() throws Exception {
+        pair.pair();
+        alpha.sql(
+                "CREATE TABLE names (n text COLLATE \"C\"); INSERT INTO names SELECT chr(65 + i % 58) || i FROM generate_series(1, 20000) i");
+        alpha.sql("CREATE INDEX ordered ON names (n)");
+        // The index keeps the order of C, but is searched in another one, as after an upgrade.
+        alpha.site()
+                .admin(
+                        """
+                UPDATE pg_index SET indcollation = (SELECT oid::text::oidvector FROM pg_collation WHERE collname = 'en-x-icu') WHERE indexrelid = 'ordered'::regclass;
+                ALTER DATABASE postgres SET understudy.text_libraries = 'glibc 2.17';
+                """);
+        String found =
+                "SELECT count(*) FROM generate_series(1, 200) i WHERE (SELECT true FROM names WHERE n = chr(65 + i % 58) || i COLLATE \"en-x-icu\")";
+        assertNotEquals(List.of("200"), alpha.sql(found));
+        alpha.kill();
+        beta.promote(2);
+        assertEquals(List.of("200"), beta.sql(found));
+        beta.awaitEvents(DatabaseEvent.Code.DATABASE_REPAIRED, 1);
+    }
+
+    @Test
+    void aLoweredSynchronousCommitIsResetAndItsOpenSessionsAreNamed() throws Exception {
+        pair.pair();
+        alpha.site().admin("ALTER ROLE app SET synchronous_commit = off");
+        try (Connection open = alpha.connect()) {
+            assertEquals(List.of("off"), Sql.column(open, "SHOW synchronous_commit"));
+            awaitUnprotected(".*sessions of app.*");
+            assertEquals(List.of("on"), alpha.sql("SHOW synchronous_commit"));
+        }
+        awaitUnprotected("");
+        alpha.sql("CREATE UNLOGGED TABLE cache (id int)");
+        awaitUnprotected(".*app.public.cache.*");
+    }
+
+    private void awaitUnprotected(String pattern) throws Exception {
+        Wait.until(
+                pattern,
+                EnginePair.LIMIT,
+                () -> {
+                    pair.skip(Duration.ofMinutes(1));
+                    alpha.engine.observe();
+                    return alpha.engine
+                            .unprotected()
+                            .map(Object::toString)
+                            .orElse("")
+                            .matches(pattern);
+                });
     }
 }

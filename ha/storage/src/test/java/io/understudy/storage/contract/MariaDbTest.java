@@ -1,6 +1,7 @@
 package io.understudy.storage.contract;
 
 import static io.understudy.storage.contract.EnginePair.LIMIT;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +17,13 @@ import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.text.Phrase;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +40,6 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the distribution's MariaDB, or the prefix that the property below names. */
 @Tag("full")
@@ -618,5 +621,27 @@ class MariaDbTest extends AdoptionContract {
             alpha.awaitWriteProblem(".*backup lock.*");
         }
         alpha.awaitWriteProblem("");
+    }
+
+    @Test
+    void aRestoreLeavesOutALongStatementThatEndedAfterItsTime() throws Exception {
+        pair.pair();
+        SavedLog log = new SavedLog(pair);
+        byte[] backup = log.backUp(alpha);
+        alpha.sql("INSERT INTO items VALUES (1)");
+        Instant target = SavedLog.nextSecond().plusSeconds(1);
+        alpha.sql("INSERT INTO items VALUES (2 + sleep(2.2))");
+        log.save(alpha);
+        try (RestoredCopy copy = log.restore(alpha, backup, Optional.of(target))) {
+            assertEquals(List.of("1"), SavedLog.query(alpha, copy, "app", "SELECT id FROM items"));
+        }
+        alpha.sql("CREATE TABLE logs (id int) ENGINE = MyISAM");
+        pair.skip(Duration.ofMinutes(2));
+        Wait.until(
+                "the table is named",
+                EnginePair.LIMIT,
+                () ->
+                        alpha.engine.observe() != null
+                                && alpha.engine.unprotected().toString().contains("app.logs"));
     }
 }
