@@ -76,6 +76,7 @@ export class ScheduleForm {
     const { schedule = "off", offSite = "off", storage = {}, ...others } = this.stored ?? {};
     const texts = Object.fromEntries(Object.entries({ ...others, ...storage }).map(([name, value]) => [name, String(value)]));
     if (schedule === "off" && (this.#edits.frequency ?? "off") !== "off") texts.drill = DEFAULT_DRILL;
+    if (offSite === "off" && this.#edits.offSite) texts.pointInTime = "true";
     return { ...texts, ...parse(schedule), offSite: offSite === "off" ? "" : offSite, ...this.#edits };
   }
 

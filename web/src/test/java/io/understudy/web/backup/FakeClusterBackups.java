@@ -69,7 +69,7 @@ public final class FakeClusterBackups implements ClusterBackups {
                 List.of(),
                 "off",
                 "off",
-                new BackupStorage("auto", "off", 0, 0, 0, 0));
+                new BackupStorage("auto", "off", 0, 0, 0, 0, List.of()));
     }
 
     /** Forgets all archives, runs and the schedule. */

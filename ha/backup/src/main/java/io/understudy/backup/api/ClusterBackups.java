@@ -10,6 +10,7 @@ import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+
 import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
@@ -106,4 +107,7 @@ public interface ClusterBackups {
     /** Changes the schedule on a majority of the members. */
     BackupSchedule changeSchedule(BackupScheduleChange change, String by)
             throws RefusedException, InvalidConfigurationException;
+
+    /** In the data directory: the passphrase of the backups until an operator sets one. */
+    String PASSPHRASE_FILE = "backup-passphrase";
 }

@@ -3,6 +3,7 @@ package io.understudy.backup.archive;
 import io.understudy.backup.set.BlockReader;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -12,13 +13,15 @@ import java.io.OutputStream;
 import java.io.StreamCorruptedException;
 import java.io.UTFDataFormatException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /** Reads an archive once, from start to end, in constant memory. */
-public final class ArchiveReader implements Closeable {
+public final class ArchiveReader implements ArchiveContent {
 
     private static final int MAX_MANIFEST_BYTES = 32 << 20;
 
@@ -29,6 +32,7 @@ public final class ArchiveReader implements Closeable {
     private final EntryReader entries;
     private final BackupManifest manifest;
     private final Resolver resolver;
+    private final Set<String> passed = new HashSet<>();
 
     /** Gives the content of the entries that follow the manifest. */
     public interface Resolver extends Closeable {
@@ -118,6 +122,7 @@ public final class ArchiveReader implements Closeable {
                 });
     }
 
+    @Override
     public BackupManifest manifest() {
         return manifest;
     }
@@ -134,9 +139,12 @@ public final class ArchiveReader implements Closeable {
     }
 
     /** Reads the rest. Nothing that the visitor received may be used unless this returns. */
+    @Override
     public void read(Visitor visitor) throws IOException {
         Map<String, Store> expected = new HashMap<>();
-        manifest.databases().forEach(database -> expected.put(database.entry(), database));
+        manifest.databases().stream()
+                .filter(store -> !passed.contains(store.entry()))
+                .forEach(store -> expected.put(store.entry(), store));
         try {
             for (Optional<String> next = entries.next(); next.isPresent(); next = entries.next()) {
                 String name = next.get();
@@ -160,18 +168,56 @@ public final class ArchiveReader implements Closeable {
     }
 
     /** Reads up to one store, and hands it to the visitor. What it receives is authenticated. */
+    @Override
     public void readOnly(Store store, Visitor visitor) throws IOException {
         try {
-            while (!entries.next().orElseThrow(BackupException::damaged).equals(store.entry())) {
-                // Skipping authenticates too.
-            }
-            visitor.store(store, resolver.resolve(entries.content()));
+            visitor.store(store, open(store));
         } catch (IOException e) {
             throw classified(e);
         }
     }
 
-    static IOException classified(IOException e) {
+    /** Skips to a store, and returns its content, which is valid until the next call. */
+    public InputStream open(Store store) throws IOException {
+        try {
+            while (!passed.contains(store.entry())) {
+                // Skipping authenticates too.
+                passed.add(entries.next().orElseThrow(BackupException::damaged));
+            }
+            return resolver.resolve(entries.content());
+        } catch (IOException e) {
+            throw classified(e);
+        }
+    }
+
+    /** Authenticates the rest of the archive's own file, without its packs. */
+    public void skipAll() throws IOException {
+        try {
+            while (entries.next().isPresent()) {
+                // Skipping authenticates.
+            }
+        } catch (IOException e) {
+            throw classified(e);
+        }
+    }
+
+    /** Skips the remaining stores, and hands the logs to a visitor. */
+    public void readLogs(Visitor visitor) throws IOException {
+        for (Store store : manifest.databases()) {
+            if (isAhead(store)) {
+                open(store);
+            }
+        }
+        read(visitor);
+    }
+
+    /** Returns whether {@link #open} can still reach a store. */
+    public boolean isAhead(Store store) {
+        return !passed.contains(store.entry());
+    }
+
+    /** Returns a failure of reading as damage, if it is that. */
+    public static IOException classified(IOException e) {
         return e instanceof EOFException
                         || e instanceof ZipException
                         || e instanceof StreamCorruptedException

@@ -2,17 +2,20 @@ package io.understudy.backup.archive;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.join.HostFile;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.peer.VersionSkew;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The first entry of an archive: everything but the databases and the logs.
@@ -44,6 +47,9 @@ public record BackupManifest(
     /** The directory of the audit logs' entries, with a directory for each node. */
     public static final String AUDIT = "audit/";
 
+    /** The directory in the data directory where the compared files are restored. */
+    public static final String COMPARED = "restored-host-files";
+
     static final String ENTRY = "manifest.json";
 
     /**
@@ -52,6 +58,7 @@ public record BackupManifest(
      * @param properties its node file as in force
      * @param nodeFile where that is; like the other two paths, absolute
      * @param skipped files that its settings name and that are not among {@code files}
+     * @param unread those of them that exist
      */
     public record Host(
             Map<String, String> properties,
@@ -59,7 +66,11 @@ public record BackupManifest(
             String secretFile,
             String data,
             List<HostFile> files,
-            List<String> skipped) {
+            List<String> skipped,
+            List<String> unread) {
+        public Host {
+            unread = Objects.requireNonNullElse(unread, List.of());
+        }
 
         public String name() {
             return properties.get("node.name");

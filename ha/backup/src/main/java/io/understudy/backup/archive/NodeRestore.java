@@ -1,5 +1,6 @@
 package io.understudy.backup.archive;
 
+import io.understudy.backup.api.ClusterBackups;
 import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.configuration.ReplicatedConfiguration;
 import io.understudy.cluster.events.RestoredEventLog;
@@ -17,6 +18,7 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -51,6 +53,7 @@ public final class NodeRestore {
                     "node.lock",
                     "node-name",
                     "token",
+                    ClusterBackups.PASSPHRASE_FILE,
                     "logs",
                     "run",
                     "cache",
@@ -117,7 +120,7 @@ public final class NodeRestore {
 
     /** Restores the node {@code host}. A failure before the last steps leaves nothing behind. */
     public void restore(
-            ArchiveReader archive, RestorePlan plan, BackupManifest.Host host, Clock clock)
+            ArchiveContent archive, RestorePlan plan, BackupManifest.Host host, Clock clock)
             throws IOException {
         requireEmpty();
         BackupManifest manifest = plan.manifest();
@@ -167,7 +170,8 @@ public final class NodeRestore {
     }
 
     /** Adds the databases that a joined member awaits. Existing copies are never replaced. */
-    public void restoreDatabases(ArchiveReader archive, RestoreRecord awaiting) throws IOException {
+    public void restoreDatabases(ArchiveContent archive, RestoreRecord awaiting)
+            throws IOException {
         DurableFile.removeTree(staging);
         try {
             unpack(archive, awaiting.databases(), Optional.empty());
@@ -192,7 +196,7 @@ public final class NodeRestore {
     }
 
     /** Nothing outside the staging directory is replaced before every store is recovered. */
-    private void unpack(ArchiveReader archive, List<Store> wanted, Optional<NodeName> logsOf)
+    private void unpack(ArchiveContent archive, List<Store> wanted, Optional<NodeName> logsOf)
             throws IOException {
         Files.createDirectory(staging);
         List<PreparedStore> stores = new ArrayList<>();

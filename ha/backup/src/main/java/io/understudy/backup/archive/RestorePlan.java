@@ -19,6 +19,7 @@ import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.join.OpenSeat;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -94,7 +95,8 @@ public final class RestorePlan {
                 replacements.apply(host.secretFile()),
                 replacements.apply(host.data()),
                 host.files().stream().map(file -> changed(file, replacements)).toList(),
-                host.skipped());
+                host.skipped(),
+                host.unread());
     }
 
     private static HostFile changed(HostFile file, Replacements replacements) {

@@ -5,19 +5,20 @@ import io.understudy.backup.archive.EntryWriter;
 import io.understudy.backup.catalog.Destination;
 import io.understudy.backup.pack.ArchiveSize;
 import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.DirectoryRepository;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,9 +40,6 @@ import java.util.stream.Stream;
  */
 final class ArchiveDirectory {
 
-    /** The databases may be on the same file system, and must not run out of space. */
-    private static final long RESERVE_BYTES = 256L << 20;
-
     private static final long CHECK_EVERY_BYTES = 8L << 20;
     private static final String PARTIAL = ".part";
 
@@ -51,11 +48,13 @@ final class ArchiveDirectory {
     private final Path path;
     private final String node;
     private final String prefix;
+    private final boolean isDefault;
 
     ArchiveDirectory(NodeAccess access, BackupPlan plan) {
         destination = new Destination(access.data(), plan.directory());
         setup = Objects.requireNonNullElse(plan.setup(), new BackupPlan.Setup("", false));
         path = destination.path();
+        isDefault = !plan.hasOwnDirectory();
         node = access.node().name().value();
         prefix =
                 access.node().clusterName()
@@ -73,8 +72,8 @@ final class ArchiveDirectory {
         return path;
     }
 
-    String nameFor(Instant created, boolean scheduled) {
-        return new ArchiveName(prefix, created, node, scheduled).toString();
+    String nameFor(Instant created, long number, boolean scheduled) {
+        return new ArchiveName(prefix, created, node, number, scheduled).toString();
     }
 
     private Optional<ArchiveName> own(String name) {
@@ -84,14 +83,19 @@ final class ArchiveDirectory {
     /** Returns the complete archives, newest first. */
     List<BackupArchive> list() throws IOException {
         List<BackupArchive> archives = new ArrayList<>();
-        for (String name : fileNames()) {
-            Optional<ArchiveName> archive =
-                    own(name).filter(any -> Files.isRegularFile(path.resolve(name)));
-            if (archive.isPresent()) {
-                archives.add(view(archive.get()));
-            }
+        for (ArchiveName name : names()) {
+            archives.add(view(name));
         }
         return archives;
+    }
+
+    /** Returns the names of the complete archives, newest first. */
+    List<ArchiveName> names() throws IOException {
+        return fileNames().stream()
+                .filter(name -> Files.isRegularFile(path.resolve(name)))
+                .flatMap(name -> own(name).stream())
+                .sorted(ArchiveName.ORDER.reversed())
+                .toList();
     }
 
     BackupArchive view(ArchiveName name) throws IOException {
@@ -107,9 +111,7 @@ final class ArchiveDirectory {
 
     private List<String> fileNames() throws IOException {
         try (Stream<Path> files = Files.list(path)) {
-            return files.map(file -> file.getFileName().toString())
-                    .sorted(Comparator.reverseOrder())
-                    .toList();
+            return files.map(file -> file.getFileName().toString()).toList();
         } catch (NoSuchFileException none) {
             return List.of();
         }
@@ -152,13 +154,12 @@ final class ArchiveDirectory {
         requireWritable();
         destination.accept(setup.id());
         discardPartials();
-        FileStore store = Files.getFileStore(path);
         try (FileChannel channel =
                 FileChannel.open(
                         partial(name),
                         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                         PrivateFiles.NEW_FILE)) {
-            content.writeTo(new BufferedOutputStream(new Output(channel, store, progress)));
+            content.writeTo(new BufferedOutputStream(new Output(channel, progress)));
             channel.force(true);
         }
         // If the share vanished after the first check, the archive is on the local disk.
@@ -168,13 +169,11 @@ final class ArchiveDirectory {
     /** Syncs as it goes: a large backlog of dirty pages would stall the ledger's own syncs. */
     private final class Output extends OutputStream {
         private final FileChannel channel;
-        private final FileStore store;
         private final LongConsumer progress;
         private long nextCheck;
 
-        Output(FileChannel channel, FileStore store, LongConsumer progress) {
+        Output(FileChannel channel, LongConsumer progress) {
             this.channel = channel;
-            this.store = store;
             this.progress = progress;
         }
 
@@ -189,10 +188,7 @@ final class ArchiveDirectory {
                 if (channel.position() >= nextCheck) {
                     nextCheck += CHECK_EVERY_BYTES;
                     channel.force(false);
-                    long usable = store.getUsableSpace();
-                    if (usable < RESERVE_BYTES) {
-                        throw BackupException.noSpace(path, RESERVE_BYTES, usable);
-                    }
+                    DirectoryRepository.requireSpace(path, 0);
                 }
                 DurableFile.write(channel, Arrays.copyOfRange(bytes, offset, offset + length));
                 progress.accept(channel.position());
@@ -216,7 +212,7 @@ final class ArchiveDirectory {
         for (String name : fileNames()) {
             if (name.endsWith(PARTIAL)
                     && own(name.substring(0, name.length() - PARTIAL.length()))
-                            .filter(archive -> archive.node().equals(node))
+                            .filter(archive -> isDefault || archive.node().equals(node))
                             .isPresent()) {
                 Files.deleteIfExists(path.resolve(name));
             }

@@ -3,6 +3,7 @@ package io.understudy.backup.cluster;
 import io.understudy.backup.api.CopyRequest;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
+import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.run.Job;
 import io.understudy.backup.run.JobKey;
 import io.understudy.backup.run.JobPlatform;
@@ -21,6 +22,7 @@ import io.understudy.node.task.JobHandle;
 import io.understudy.node.task.RunningJob;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Starts the cluster backup jobs of this node under the cluster's lock, and records how they end.
@@ -71,7 +74,7 @@ public final class ArchiveJobs {
         runs = new RunRepository(node.data().resolve("cluster-backup-runs"), node.nanos());
         this.jobs = new JobRunner(node, jobs, runs);
         for (Run run : runs.all().stream().filter(one -> !one.ended()).toList()) {
-            report(run, Optional.of(interrupted()));
+            report(run, Optional.of(interrupted()), Optional.empty());
             try {
                 new ArchiveDirectory(node, context.plans().plan().local()).discardPartials();
             } catch (IOException e) {
@@ -96,13 +99,32 @@ public final class ArchiveJobs {
                 newRun(
                         CopyRequest.Kind.BACKUP,
                         RunSummary.CLUSTER,
-                        Optional.of(target.nameFor(now, by.equals(Run.SCHEDULE))),
+                        Optional.of(target.nameFor(now, nextNumber(), by.equals(Run.SCHEDULE))),
                         by,
                         now);
         return start(
                 Job.CLUSTER_BACKUP,
                 CREATE,
                 new ArchiveTask(context, run, passphrase, target, local));
+    }
+
+    /**
+     * The plan may lack a result that the other node has not stored yet, or that a restore has
+     * lost.
+     */
+    private long nextNumber() {
+        return 1
+                + Stream.concat(
+                                context
+                                        .repositories()
+                                        .inventory()
+                                        .index()
+                                        .archives()
+                                        .keySet()
+                                        .stream(),
+                                context.catalog().namesHere().stream())
+                        .mapToLong(ArchiveName::number)
+                        .reduce(context.plans().plan().lastNumber(), Math::max);
     }
 
     /**
@@ -177,14 +199,18 @@ public final class ArchiveJobs {
 
     /** Records a scheduled backup that cannot even start. */
     void failScheduled(Failure why) {
+        Instant now = node.wall().instant();
+        String name =
+                new ArchiveDirectory(node, context.plans().plan()).nameFor(now, nextNumber(), true);
         report(
                 newRun(
                         CopyRequest.Kind.BACKUP,
                         RunSummary.CLUSTER,
-                        Optional.empty(),
+                        Optional.of(name),
                         Run.SCHEDULE,
-                        node.wall().instant()),
-                Optional.of(why));
+                        now),
+                Optional.of(why),
+                Optional.empty());
     }
 
     private Run newRun(
@@ -245,7 +271,10 @@ public final class ArchiveJobs {
 
     Optional<RunSummary> last(BackupRunKind kind) {
         return runs.of(CLUSTER).stream()
-                .filter(run -> RunSummary.kind(run) == kind)
+                .filter(
+                        run ->
+                                RunSummary.kind(run) == kind
+                                        && !run.begun().isAfter(node.wall().instant()))
                 .findFirst()
                 .map(RunSummary::of);
     }
@@ -345,7 +374,7 @@ public final class ArchiveJobs {
         }
         JobHandle lock = one.lock();
         try (lock) {
-            report(one.task().run(), failure);
+            report(one.task().run(), failure, one.task().history());
         } finally {
             active.remove(id);
             one.task().completion().complete(RunSummary.of(one.task().run()));
@@ -353,12 +382,32 @@ public final class ArchiveJobs {
         return Optional.of(one.task());
     }
 
-    private void report(Run run, Optional<Failure> failure) {
+    private void report(Run run, Optional<Failure> failure, Optional<ArchiveHistory> history) {
         run.parts().forEach(part -> failure.ifPresentOrElse(part::failed, part::done));
         run.end(node.wall().instant());
         RunSummary result = RunSummary.of(run);
         if (result.kind() == BackupRunKind.CREATE) {
-            context.plans().record(result);
+            context.plans()
+                    .record(
+                            RunSummary.of(
+                                    run,
+                                    history.orElseGet(
+                                            () ->
+                                                    context.plans()
+                                                            .plan()
+                                                            .history(
+                                                                    context.repositories().prefix())
+                                                            .owning(
+                                                                    Stream.ofNullable(
+                                                                                    result
+                                                                                            .archive())
+                                                                            .flatMap(
+                                                                                    name ->
+                                                                                            ArchiveName
+                                                                                                    .parse(
+                                                                                                            name)
+                                                                                                    .stream())
+                                                                            .toList()))));
             if (failure.isEmpty()) {
                 node.tell(
                         Optional.empty(),

@@ -12,15 +12,14 @@ import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.peer.PeerEndpoint;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.peer.Secret;
-import io.understudy.cluster.trouble.Trouble;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.database.UncopiedTables;
 import io.understudy.core.node.NodeName;
-import io.understudy.core.view.ClusterBackupView.StoreKind;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -96,13 +95,25 @@ final class ArchiveSource {
                     .distinct()
                     .forEach(program -> warnings.add(Phrase.of("backup.without-hook", program)));
         }
+        List<String> compared =
+                new Stores(node)
+                        .instances().stream()
+                                .flatMap(instance -> instance.compare().stream())
+                                .toList();
         for (BackupManifest.Host host : hosts) {
             host.skipped().stream()
                     .limit(MAX_WARNINGS)
                     .forEach(
                             file ->
                                     warnings.add(
-                                            Phrase.of("backup.without-file", file, host.name())));
+                                            Phrase.of(
+                                                    compared.contains(file)
+                                                            ? "backup.without-compared"
+                                                            : host.unread().contains(file)
+                                                                    ? "backup.without-unread"
+                                                                    : "backup.without-file",
+                                                    file,
+                                                    host.name())));
         }
         BackupManifest manifest =
                 new BackupManifest(
@@ -123,34 +134,28 @@ final class ArchiveSource {
     /** Returns whether a store is backed up, and notes what of it is not. */
     private boolean includes(
             Store store, InstanceConfiguration instance, BackupPlan plan, List<Phrase> warnings)
-            throws BackupException {
-        boolean bundled = Stores.kind(store, instance) == StoreKind.BUNDLED;
+            throws IOException {
         Optional<Phrase> exclusion = exclusion(store, instance, plan);
         if (exclusion.isPresent()) {
             warnings.add(exclusion.get());
             return false;
         }
-        NodeName active = contents.active(store);
-        try {
-            List<String> tables = contents.uncopiedTables(store);
-            if (!tables.isEmpty()) {
-                warnings.add(
-                        Phrase.of("backup.without-unlogged", store, UncopiedTables.list(tables)));
-            }
-            return true;
-        } catch (IOException e) {
-            warnings.add(
-                    bundled
-                            ? Phrase.of("backup.unlogged-unknown", store, active)
-                            : Phrase.of(
-                                    "backup.without-store", store, active, Trouble.describe(e)));
-            return bundled;
+        warnings.addAll(contents.notes(store));
+        List<String> tables = contents.uncopiedTables(store);
+        if (!tables.isEmpty()) {
+            warnings.add(Phrase.of("backup.without-unlogged", store, UncopiedTables.list(tables)));
         }
+        return true;
+    }
+
+    /** Returns what the copy of a store that has just been read does not hold as it should. */
+    List<Phrase> flaws(Store store) throws IOException {
+        return contents.flaws(store);
     }
 
     static Optional<Phrase> exclusion(
             Store store, InstanceConfiguration instance, BackupPlan plan) {
-        return plan.exclusion(store, Stores.kind(store, instance) == StoreKind.BUNDLED)
+        return plan.exclusion(store)
                 .or(
                         () ->
                                 store.asCold(instance)
@@ -205,12 +210,20 @@ final class ArchiveSource {
     /**
      * Adds the entries that follow the manifest.
      *
+     * @param continued whether the log is to continue the archive
      * @param slowly whether the writer waits for an off-site target
      */
-    void addEntries(BackupManifest manifest, ArchiveName archive, boolean slowly, EntrySink writer)
+    void addEntries(
+            BackupManifest manifest,
+            ArchiveName archive,
+            boolean continued,
+            boolean slowly,
+            EntrySink writer)
             throws IOException {
         for (Store database : manifest.databases()) {
-            writer.add(database.entry(), out -> contents.copy(database, archive, slowly, out));
+            writer.add(
+                    database.entry(),
+                    out -> contents.copy(database, archive, continued, slowly, out));
         }
         addLogs(writer, BackupManifest.EVENTS, node.data().resolve("events").resolve("log"), true);
         addOwnAuditLog(writer);

@@ -6,6 +6,7 @@ import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.time.Schedule;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.Objects;
  * @param offSite an rclone remote, or {@value #OFF}
  * @param rcloneConfig encrypted; empty if there is none
  * @param offSiteKeep null for the number of the directory; 0 to delete nothing
- * @param exclude stores; null in a schedule of a release that backed up only bundled databases
+ * @param exclude stores
  */
 record BackupOptions(
         String offSite,
@@ -29,6 +30,7 @@ record BackupOptions(
         String compare,
         StorageOptions storage) {
     BackupOptions {
+        exclude = Objects.requireNonNullElse(exclude, List.of());
         storage =
                 Objects.requireNonNullElse(
                         storage,
@@ -42,29 +44,23 @@ record BackupOptions(
 
     private static final int MAX_CONFIG_CHARACTERS = 64 * 1024;
 
-    /**
-     * Applies a change whose secrets are already encrypted.
-     *
-     * @param wasOff whether there was no schedule, so that no archive grows unannounced
-     */
+    /** Applies a change whose secrets are already encrypted. */
     BackupOptions with(
-            BackupScheduleChange change, boolean wasOff, String defaultDrill, int formerKeep) {
+            BackupScheduleChange change, boolean defaultLog, String defaultDrill, int formerKeep) {
         // Giving up the local copy must not change what is kept off site.
         Integer kept =
                 offSiteKeep == null && Objects.equals(change.keep(), 0)
                         ? Integer.valueOf(formerKeep)
                         : offSiteKeep;
         String target = Objects.requireNonNullElse(change.offSite(), offSite).strip();
-        boolean logs = Objects.requireNonNullElse(change.pointInTime(), pointInTime);
-        List<String> left = change.exclude() != null ? change.exclude() : exclude;
         return new BackupOptions(
                 target.isEmpty() ? OFF : target,
                 target.isEmpty() || target.equals(OFF)
                         ? ""
                         : Objects.requireNonNullElse(change.rcloneConfig(), rcloneConfig),
                 change.offSiteKeep() != null ? change.offSiteKeep() : kept,
-                logs,
-                left == null && (wasOff || logs || !target.equals(OFF)) ? List.of() : left,
+                Objects.requireNonNullElse(change.pointInTime(), defaultLog),
+                Objects.requireNonNullElse(change.exclude(), exclude),
                 plain(change.drill(), defaultDrill),
                 plain(change.compare(), compare),
                 storage.with(change.storage()));

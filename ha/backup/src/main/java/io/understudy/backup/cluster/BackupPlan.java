@@ -12,6 +12,7 @@ import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.core.view.ClusterBackupView.StoreCoverage;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The replicated schedule and the latest results, with the rules that follow from them.
@@ -71,6 +73,7 @@ record BackupPlan(
                     null);
 
     static final int MAX_KEEP = 1000;
+    private static final String NIGHTLY = "02:30";
     private static final String WEEKLY_DRILL = "0 4 * * sun";
     private static final Duration OLD_WITHOUT_SCHEDULE = Duration.ofDays(7);
 
@@ -88,7 +91,7 @@ record BackupPlan(
                     setup,
                     generation,
                     options,
-                    isNewer(run, lastDrill) ? run : lastDrill);
+                    replaces(run, lastDrill) ? run : lastDrill);
         }
         boolean succeeded = run.error() == null;
         return new BackupPlan(
@@ -96,11 +99,14 @@ record BackupPlan(
                 directory,
                 keep,
                 passphrase,
-                run.scheduled() && run.started().isAfter(settledUntil)
+                run.scheduled()
+                                && (run.started().isAfter(settledUntil)
+                                        || (settledUntil.isAfter(run.ended())
+                                                && run.number() > lastNumber()))
                         ? run.started()
                         : settledUntil,
-                succeeded && isNewer(run, lastSuccess) ? run : lastSuccess,
-                !succeeded && isNewer(run, lastFailure) ? run : lastFailure,
+                succeeded && replaces(run, lastSuccess) ? run.after(lastSuccess) : lastSuccess,
+                !succeeded && replaces(run, lastFailure) ? run.after(lastFailure) : lastFailure,
                 setup,
                 generation,
                 options,
@@ -168,18 +174,87 @@ record BackupPlan(
     }
 
     /** Returns why a backup leaves a store out on purpose. */
-    Optional<Phrase> exclusion(Store store, boolean bundled) {
-        if (options.exclude() == null) {
-            return bundled || times().isOff()
-                    ? Optional.empty()
-                    : Optional.of(Phrase.of("backup.without-opt-in", store));
-        }
+    Optional<Phrase> exclusion(Store store) {
         return Optional.of(Phrase.of("backup.without-excluded", store))
                 .filter(any -> options.exclude().contains(store.toString()));
     }
 
     private static boolean isNewer(RunSummary run, RunSummary other) {
-        return run != null && (other == null || run.started().isAfter(other.started()));
+        if (run == null || other == null) {
+            return run != null;
+        }
+        return run.number() != other.number() && run.number() > 0 && other.number() > 0
+                ? run.number() > other.number()
+                : run.started().isAfter(other.started());
+    }
+
+    /** A run without a number must not stay the last one because its clock was ahead. */
+    private static boolean replaces(RunSummary ended, RunSummary stored) {
+        return isNewer(ended, stored)
+                || (stored.number() == 0 && stored.started().isAfter(ended.ended()));
+    }
+
+    /** Returns the last backup, whether it succeeded or not. */
+    Optional<RunSummary> lastRun() {
+        return Optional.ofNullable(isNewer(lastFailure, lastSuccess) ? lastFailure : lastSuccess);
+    }
+
+    long lastNumber() {
+        return Stream.of(lastSuccess, lastFailure)
+                .filter(Objects::nonNull)
+                .mapToLong(RunSummary::number)
+                .max()
+                .orElse(0);
+    }
+
+    /** Names the place outside the nodes, or the default directory if there is none. */
+    String target() {
+        return options.hasOffSite() ? options.offSite() : directory;
+    }
+
+    /**
+     * @param prefix of the archives' names
+     */
+    ArchiveHistory history(String prefix) {
+        return lastRun()
+                .map(RunSummary::history)
+                .orElse(ArchiveHistory.NONE)
+                .at(target() + " " + prefix);
+    }
+
+    /**
+     * Gives a cluster that never had a schedule a nightly one, and an earlier release's schedule a
+     * drill. Does so only once.
+     *
+     * @param generated an encrypted passphrase
+     */
+    BackupPlan withDefaults(String generated, Instant now) {
+        if (!needsDefaults()) {
+            return this;
+        }
+        boolean never = times().isOff() && passphrase.isEmpty();
+        boolean noDrill =
+                !times().isOff() && options.drill().equals(BackupOptions.OFF) && lastDrill == null;
+        return with(
+                new BackupScheduleChange(
+                        never ? NIGHTLY : null,
+                        null,
+                        null,
+                        never ? generated : null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        noDrill ? WEEKLY_DRILL : null,
+                        null,
+                        null),
+                setup,
+                now);
+    }
+
+    boolean needsDefaults() {
+        return options.storage().hold() == null;
     }
 
     /**
@@ -200,8 +275,19 @@ record BackupPlan(
                 lastFailure,
                 change.directory() == null ? setup : chosen,
                 generation,
-                options.with(change, times().isOff(), defaultDrill(normal), keep),
+                options.with(change, defaultLog(change, normal), defaultDrill(normal), keep),
                 lastDrill);
+    }
+
+    /** A new off-site target gets the log, which ends with the target or the schedule. */
+    private boolean defaultLog(BackupScheduleChange change, String newSchedule) {
+        String target = Objects.requireNonNullElse(change.offSite(), options.offSite()).strip();
+        if (Schedule.fault(newSchedule).isEmpty() && Schedule.of(newSchedule).isOff()) {
+            return false;
+        } else if (target.isEmpty() || target.equals(BackupOptions.OFF)) {
+            return options.pointInTime() && (hasOwnDirectory() || change.directory() != null);
+        }
+        return options.pointInTime() || !options.hasOffSite();
     }
 
     /** A new schedule brings a weekly drill, which also ends with it. */
@@ -285,17 +371,20 @@ record BackupPlan(
         return Schedule.of(schedule);
     }
 
-    BackupSchedule scheduleView(ZonedDateTime now) {
+    /**
+     * @param generated whether the passphrase is the generated one, which nobody may have kept
+     */
+    BackupSchedule scheduleView(ZonedDateTime now, boolean generated) {
         return new BackupSchedule(
                 schedule,
                 directory,
                 keep,
-                !passphrase.isEmpty(),
+                !passphrase.isEmpty() && !generated,
                 times().next(now).map(time -> RunSummary.seconds(time.toInstant())).orElse(null),
                 options.offSite(),
                 offSiteKeep(),
                 options.pointInTime(),
-                Objects.requireNonNullElse(options.exclude(), List.of()),
+                options.exclude(),
                 options.drill(),
                 options.compare(),
                 options.storage().view());
@@ -336,7 +425,7 @@ record BackupPlan(
                 lastFailure == null ? null : lastFailure.view(locale),
                 running,
                 !times().isOff(),
-                scheduleView(now).nextRun(),
+                scheduleView(now, false).nextRun(),
                 options.hasOffSite() ? options.offSite() : null,
                 stores,
                 problems.stream().map(problem -> problem.in(locale)).toList(),

@@ -1,5 +1,6 @@
 package io.understudy.backup.cluster;
 
+import io.understudy.backup.api.ClusterBackups;
 import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.cluster.configuration.ReplicatedDocument;
@@ -8,7 +9,13 @@ import io.understudy.node.access.NodeAccess;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.MajorityWait;
 import io.understudy.node.face.RefusedException;
+import io.understudy.os.files.DurableFile;
 import io.understudy.text.Phrase;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +34,8 @@ final class BackupPlanRepository {
     private final Optional<Generation> restored;
     private final ReplicatedDocument<BackupPlan> document;
     private final ClusterCipher cipher;
+    private final NodeAccess node;
+    private final String generated;
 
     /** At most one for each combination of kind, success and schedule. */
     private final Map<List<Object>, RunSummary> unsaved = new ConcurrentHashMap<>();
@@ -36,6 +45,12 @@ final class BackupPlanRepository {
             new AtomicReference<>();
 
     BackupPlanRepository(NodeAccess node) {
+        this.node = node;
+        generated =
+                node.derive("cluster-backup/generated-passphrase")
+                        .substring(0, 30)
+                        .replaceAll("(.{6})(?!$)", "$1-");
+        saveGeneratedPassphrase();
         restored = Generation.ofDisk(node);
         document = document(node);
         cipher =
@@ -68,6 +83,24 @@ final class BackupPlanRepository {
     /** Returns the schedule's passphrase; empty if there is none, or the secret has changed. */
     Optional<Passphrase> passphrase() {
         return decrypt(plan().passphrase()).map(Passphrase::of);
+    }
+
+    /** Returns whether the schedule has the passphrase that the nodes derive from their secret. */
+    boolean hasGeneratedPassphrase() {
+        return decrypt(plan().passphrase()).equals(Optional.of(generated));
+    }
+
+    /** Leaves the generated passphrase where a restore by hand finds it. */
+    private void saveGeneratedPassphrase() {
+        Path file = node.data().resolve(ClusterBackups.PASSPHRASE_FILE);
+        try {
+            if (Files.notExists(file)) {
+                DurableFile.replace(file, (generated + "\n").getBytes(StandardCharsets.US_ASCII));
+            }
+        } catch (IOException e) {
+            System.getLogger(BackupPlanRepository.class.getName())
+                    .log(System.Logger.Level.WARNING, file + " is written at the next start", e);
+        }
     }
 
     Optional<String> decrypt(String stored) {
@@ -128,8 +161,15 @@ final class BackupPlanRepository {
     void flush() {
         flushRcloneConfig();
         BackupPlan known = document.get();
-        if (!unsaved.isEmpty() || !known.restoredAs(restored).equals(known)) {
-            document.change("understudy", this::withUnsaved)
+        if (!unsaved.isEmpty()
+                || !known.restoredAs(restored).equals(known)
+                || known.needsDefaults()) {
+            document.change(
+                            "understudy",
+                            plan ->
+                                    withUnsaved(plan)
+                                            .withDefaults(
+                                                    encrypt(generated), node.wall().instant()))
                     .thenAccept(
                             stored ->
                                     unsaved.values().removeIf(r -> stored.with(r).equals(stored)));

@@ -3,6 +3,7 @@ package io.understudy.backup.cluster;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.run.Run;
+import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupRunKind;
@@ -15,6 +16,7 @@ import io.understudy.node.task.ScheduledTask;
 import io.understudy.node.task.ScheduledTask.Timing;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,6 +57,7 @@ final class BackupTasks {
 
     private volatile Set<String> basedChains = Set.of();
     private volatile long basedAt;
+    private volatile List<Fault> repaired = List.of();
     private volatile String uploaded = "";
     private volatile long uploadedAt;
     private volatile boolean archiveIsHere = true;
@@ -158,11 +161,18 @@ final class BackupTasks {
                                                 || (nanos() - basedAt > BASE_AGAIN.toNanos()
                                                         && (notUploaded(plan).isEmpty()
                                                                 || !archiveIsHere)));
+        boolean forRepair =
+                !Schedule.of(plan.schedule()).isOff()
+                        && context.repositories().needsRepair()
+                        && (!context.repositories().faults().equals(repaired)
+                                || nanos() - basedAt > BASE_AGAIN.toNanos());
         Timing timing = timing(plan.schedule(), Optional.of(plan.settledUntil()), startedAt);
         return task(
                 TaskKind.CLUSTER_BACKUP,
-                forLog ? timing.alsoIn(Duration.ZERO) : timing,
-                last(BackupRunKind.CREATE, Stream.of(plan.lastSuccess(), plan.lastFailure())),
+                forLog || forRepair ? timing.alsoIn(Duration.ZERO) : timing,
+                jobs.last(BackupRunKind.CREATE)
+                        .filter(run -> run.ended() == null)
+                        .or(plan::lastRun),
                 (due, waited) -> backUp(logs, waited));
     }
 
@@ -172,6 +182,7 @@ final class BackupTasks {
         if (!context.source().isAvailable() && waited.compareTo(AVAILABLE_WITHIN) < 0) {
             throw ScheduledTask.waiting("task.not-served");
         }
+        repaired = context.repositories().faults();
         Optional<Passphrase> passphrase = context.plans().passphrase();
         if (passphrase.isEmpty()) {
             jobs.failScheduled(

@@ -21,6 +21,7 @@ import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -111,7 +112,7 @@ final class Catalog implements AutoCloseable {
         }
     }
 
-    private FileSource packsOnPeer(BackupArchive archive) {
+    FileSource packsOnPeer(BackupArchive archive) {
         return (names, into, progress) -> {
             for (String name : names) {
                 try (InputStream in =
@@ -217,16 +218,18 @@ final class Catalog implements AutoCloseable {
                 : archives.stream().map(this::withDamage).toList();
     }
 
+    /** Returns the archives in the schedule's directory of this node; none if that hangs. */
+    List<ArchiveName> namesHere() {
+        try {
+            return bounded(new ArchiveDirectory(node, plans.plan())::names);
+        } catch (IOException hangs) {
+            return List.of();
+        }
+    }
+
     /** Returns whether the schedule's directory of this node has an archive. */
     boolean isHere(String name) {
-        try {
-            return bounded(
-                    () ->
-                            Files.exists(
-                                    new ArchiveDirectory(node, plans.plan()).path().resolve(name)));
-        } catch (IOException hangs) {
-            return false;
-        }
+        return namesHere().stream().anyMatch(archive -> archive.toString().equals(name));
     }
 
     /** Runs file operations that may hang, and waits a few seconds for them. */
@@ -241,9 +244,13 @@ final class Catalog implements AutoCloseable {
         }
     }
 
-    /** An archive on a share is listed once. */
+    /** An archive that both nodes have is listed once. */
     BackupArchives list() {
-        Map<String, BackupArchive> archives = new TreeMap<>(Comparator.reverseOrder());
+        Map<String, BackupArchive> archives =
+                new TreeMap<>(
+                        Comparator.comparing(
+                                (String name) -> ArchiveName.parse(name).orElseThrow(),
+                                ArchiveName.ORDER.reversed()));
         List<String> unreachable = new ArrayList<>();
         List<NodeName> nodes = new ArrayList<>(List.of(node.node().name()));
         nodes.addAll(peers.all().keySet());
@@ -257,7 +264,7 @@ final class Catalog implements AutoCloseable {
         return new BackupArchives(List.copyOf(archives.values()), unreachable, offSite());
     }
 
-    private List<BackupArchive> list(NodeName name) throws IOException {
+    List<BackupArchive> list(NodeName name) throws IOException {
         return name.equals(node.node().name())
                 ? own()
                 : node.client().ask(name, LIST, null, PEER_TIMEOUT).archives();
@@ -320,12 +327,17 @@ final class Catalog implements AutoCloseable {
                 : node.client().open(holder, READ, archive.name(), READ_TIMEOUT);
     }
 
+    /** Deletes an archive on all nodes that answer. */
     BackupArchive delete(BackupArchive archive) throws IOException {
-        NodeName holder = NodeName.of(archive.node());
-        if (holder.equals(node.node().name())) {
+        if (archive.node().equals(node.node().name().value())) {
             Files.deleteIfExists(Path.of(archive.path()));
-        } else {
-            node.client().ask(holder, DELETE, archive.name(), PEER_TIMEOUT);
+        }
+        for (Map.Entry<NodeName, Boolean> peer : peers.all().entrySet()) {
+            if ((peer.getValue() || peer.getKey().value().equals(archive.node()))
+                    && list(peer.getKey()).stream()
+                            .anyMatch(one -> one.name().equals(archive.name()))) {
+                node.client().ask(peer.getKey(), DELETE, archive.name(), PEER_TIMEOUT);
+            }
         }
         return archive;
     }

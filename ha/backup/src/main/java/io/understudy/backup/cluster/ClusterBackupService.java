@@ -34,6 +34,7 @@ import io.understudy.storage.replica.PeriodicTask;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -65,6 +66,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
     private final NodeAccess node;
     private final BackupPlanRepository plans;
     private final Catalog catalog;
+    private final ClusterTask.Context context;
     private final ArchiveJobs jobs;
     private final Repositories repositories;
     private final LogShipper logs;
@@ -98,8 +100,16 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         catalog = new Catalog(node, plans, repositories, sets);
         ArchiveSource source =
                 new ArchiveSource(node, new StoreSource(node, logs), nodeFile, secretFile);
-        ClusterTask.Context context =
-                new ClusterTask.Context(node, plans, source, catalog, repositories, logs, keys);
+        context =
+                new ClusterTask.Context(
+                        node,
+                        plans,
+                        source,
+                        catalog,
+                        repositories,
+                        logs,
+                        new PeerCopies(node, this::context),
+                        keys);
         jobs = new ArchiveJobs(context, platform);
         restored = new RestoredDatabases(node);
         checks = new ContentChecks(node);
@@ -111,6 +121,10 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         states = new PeerStates(node, this::ownState, () -> holding.startIfDue(this::hold));
         node.tasks().register(new BackupTasks(context, jobs, requests, states, checks)::list);
         logs.whenShipped(states::exchange);
+    }
+
+    private ClusterTask.Context context() {
+        return context;
     }
 
     private PeerStates.State ownState() {
@@ -158,7 +172,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
                         plans.plan(), node.wall().instant(), jobs.running(Locale.ROOT).isPresent());
         return Stream.of(
                         planned.find(),
-                        repositories.faults(),
+                        planned.backupRunning() ? List.<Fault>of() : repositories.faults(),
                         logs.faults(),
                         checks.faults(),
                         damagedPages())
@@ -475,7 +489,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
 
     @Override
     public BackupSchedule schedule() {
-        return plans.plan().scheduleView(now());
+        return plans.plan().scheduleView(now(), plans.hasGeneratedPassphrase());
     }
 
     @Override
@@ -504,6 +518,12 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         Instant now = node.wall().instant();
         BackupPlan wanted = plans.plan().with(encrypted, null, now);
         requireNone(wanted.problems());
+        boolean generated = passphrase.isEmpty() && plans.hasGeneratedPassphrase();
+        // Archives that outlive the nodes need a passphrase that does too.
+        if (generated && (wanted.hasOwnDirectory() || wanted.options().hasOffSite())) {
+            requireNone(List.of(BackupPlan.noPassphrase()));
+        }
+        requireNone(unknownHolds(wanted));
         BackupPlan.Setup setup = change.directory() == null ? null : setUp(wanted);
         boolean moved =
                 change.offSite() != null
@@ -529,7 +549,25 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
         }
         plans.change(encrypted, setup, now, by);
         rememberDirectory(plans.plan());
-        return wanted.scheduleView(now());
+        return wanted.scheduleView(now(), generated);
+    }
+
+    private List<Problem> unknownHolds(BackupPlan wanted) {
+        List<String> added = new ArrayList<>(wanted.options().storage().view().hold());
+        added.removeAll(plans.plan().options().storage().view().hold());
+        if (!added.isEmpty()) {
+            BackupArchives all = catalog.list();
+            Stream.concat(all.archives().stream(), all.offSite().stream())
+                    .forEach(one -> added.removeIf(one.name()::equals));
+        }
+        return added.stream()
+                .map(
+                        name ->
+                                new Problem(
+                                        "hold",
+                                        Phrase.of("backup.no-archive", String.valueOf(name)),
+                                        Phrase.of("backup.see-list")))
+                .toList();
     }
 
     /** Returns the full names of the stores that a user has typed; null for null. */
@@ -538,7 +576,7 @@ public final class ClusterBackupService implements ClusterBackups, AutoCloseable
             return null;
         }
         List<Store> all = new Stores(node).all();
-        List<String> known = plans.plan().scheduleView(now()).exclude();
+        List<String> known = plans.plan().options().exclude();
         requireNone(
                 typed.stream()
                         .filter(

@@ -5,8 +5,10 @@ import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
 import io.understudy.node.access.NodeAccess;
+
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -21,6 +23,7 @@ public abstract class ClusterTask {
             Catalog catalog,
             Repositories repositories,
             LogShipper logs,
+            PeerCopies copies,
             Function<Passphrase, ArchiveKey> keys) {}
 
     final Context context;
@@ -86,6 +89,11 @@ public abstract class ClusterTask {
 
     final CompletableFuture<RunSummary> completion() {
         return completion;
+    }
+
+    /** Returns what a backup has learned of the archives. */
+    Optional<ArchiveHistory> history() {
+        return Optional.empty();
     }
 
     /** Deletes what a failed step leaves behind. */

@@ -10,11 +10,15 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Scalars;
+import io.understudy.core.config.service.ContainerConfiguration;
 import io.understudy.core.config.service.Probe;
 import io.understudy.core.config.service.ServiceConfiguration;
+import io.understudy.core.config.service.ServiceKind;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.service.CronGate;
 import io.understudy.text.PhrasedIOException;
 import io.understudy.text.TextDecoder;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -60,6 +64,8 @@ final class HostFileCollector {
                             + "|krb_server_keyfile)(?:[ \\t]*=[ \\t]*|[ \\t]+|(?='))"
                             + "(?:'((?:[^'\\n]|'')*)'|([^\\s#']+))");
 
+    private static final Path UNITS = Path.of("/etc/systemd/system");
+
     private final NodeAccess node;
     private final Path data;
     private final Map<Path, HostFile> files = new LinkedHashMap<>();
@@ -78,21 +84,35 @@ final class HostFileCollector {
                 NodeFile.toProperties(node.node().asWrittenFor(node.node().name()));
         Optional.ofNullable(properties.get("cluster.fence-options-file"))
                 .ifPresent(options -> add(nodeFile.resolveSibling(options)));
-        node.groups().stream()
-                .flatMap(group -> group.instances().stream())
-                .filter(instance -> instance.concerns(node.node().name()))
-                .forEach(this::addInstance);
+        List<InstanceConfiguration> instances =
+                node.groups().stream()
+                        .flatMap(group -> group.instances().stream())
+                        .filter(instance -> instance.concerns(node.node().name()))
+                        .toList();
+        instances.forEach(this::addInstance);
+        // Last, because they may be too large, and must not crowd out the keys.
+        instances.forEach(
+                instance -> instance.compare().forEach(path -> addCompared(Path.of(path))));
         return new BackupManifest.Host(
                 properties,
                 nodeFile.toString(),
                 secretFile.toString(),
                 data.toString(),
                 List.copyOf(files.values()),
-                List.copyOf(skipped));
+                List.copyOf(skipped),
+                skipped.stream().filter(file -> !Files.notExists(Path.of(file))).toList());
     }
 
     private void addInstance(InstanceConfiguration instance) {
+        instance.jobs().forEach(this::addJob);
+        instance.publish().dns().ifPresent(dns -> add(data.resolve(dns.keyFile())));
         for (ServiceConfiguration service : instance.services()) {
+            service.container()
+                    .flatMap(ContainerConfiguration::environmentFile)
+                    .ifPresent(file -> add(data.resolve(file)));
+            service.runBy()
+                    .filter(any -> service.kind() == ServiceKind.SYSTEMD)
+                    .ifPresent(this::addUnit);
             settingsFile(service.start()).ifPresent(file -> addSettings(data.resolve(file)));
             if (service.probe() instanceof Probe.Jdbc probe) {
                 probe.passwordFile().ifPresent(file -> add(data.resolve(file)));
@@ -112,6 +132,56 @@ final class HostFileCollector {
                 database.passwordFile().ifPresent(file -> add(data.resolve(file)));
             }
         }
+    }
+
+    /** Adds what the site has written of a unit. The rest comes with its package. */
+    private void addUnit(String unit) {
+        for (String name : new TreeSet<>(List.of(unit, unit.replaceFirst("@.*\\.", "@.")))) {
+            if (Files.isRegularFile(UNITS.resolve(name))) {
+                add(UNITS.resolve(name));
+            }
+            addIfPresent(UNITS.resolve(name + ".d"));
+        }
+        // The node writes its own drop-ins again.
+        files.keySet()
+                .removeIf(
+                        file ->
+                                file.startsWith(UNITS)
+                                        && file.getNameCount() > UNITS.getNameCount() + 1
+                                        && file.getFileName()
+                                                .toString()
+                                                .matches("(zz-)?understudy.*"));
+    }
+
+    private void addJob(String job) {
+        Path content = job.startsWith("/") ? CronGate.content(job) : null;
+        if (content == null) {
+            addUnit(job);
+        } else if (Files.exists(content) && add(content)) {
+            files.computeIfPresent(
+                    content,
+                    (same, file) ->
+                            new HostFile(job, file.permissions(), file.base64(), file.owner()));
+        }
+    }
+
+    /** Adds all of it or nothing. It is not restored in place, where a new host has its own. */
+    private void addCompared(Path path) {
+        Set<Path> before = Set.copyOf(files.keySet());
+        long bytesBefore = bytes;
+        if (Files.exists(path) && !add(path)) {
+            files.keySet().retainAll(before);
+            bytes = bytesBefore;
+        }
+        files.replaceAll(
+                (file, saved) ->
+                        before.contains(file)
+                                ? saved
+                                : new HostFile(
+                                        BackupManifest.COMPARED + file,
+                                        saved.permissions(),
+                                        saved.base64(),
+                                        null));
     }
 
     /**

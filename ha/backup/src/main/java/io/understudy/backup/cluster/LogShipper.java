@@ -14,6 +14,7 @@ import io.understudy.node.access.NodeAccess;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.DatabaseException;
+
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -76,7 +77,7 @@ final class LogShipper implements AutoCloseable {
                 databases.put(
                         store,
                         plan.options().pointInTime()
-                                && plan.exclusion(store, true).isEmpty()
+                                && plan.exclusion(store).isEmpty()
                                 && node.baseBackups(instance.name(), database.name())
                                         .flatMap(BaseBackups::changeLog)
                                         .isPresent());
@@ -171,12 +172,12 @@ final class LogShipper implements AutoCloseable {
         }
         try {
             if (target == null || !target.id().equals(targetId())) {
-                if (target != null && place().equals(targetPlace)) {
+                if (target != null && plans.plan().target().equals(targetPlace)) {
                     for (Store store : served) {
                         log(store).finish(target);
                     }
                 }
-                targetPlace = place();
+                targetPlace = plans.plan().target();
                 target =
                         new DatabaseLog.Target(
                                 targetId(), repositories, keys.apply(passphrase.get()));
@@ -190,24 +191,19 @@ final class LogShipper implements AutoCloseable {
         }
     }
 
-    private String place() {
-        BackupPlan plan = plans.plan();
-        return plan.options().hasOffSite() ? plan.options().offSite() : plan.directory();
-    }
-
     /** A chain is readable only in one place and with one passphrase. */
     private String targetId() {
         return node.derive(
                         String.join(
                                 "\n",
                                 "cluster-backup/log",
-                                place(),
+                                plans.plan().target(),
                                 repositories.prefix(),
                                 plans.passphrase().map(Passphrase::reveal).orElse("")))
                 .substring(0, 16);
     }
 
-    /** Writes a backup of a database for a scheduled archive, which its log then continues. */
+    /** Writes a backup of a database for an archive, which its log then continues. */
     void asBase(Store store, ArchiveName archive, OutputStream out, EntryWriter.Content backup)
             throws IOException {
         if (!served().contains(store)) {

@@ -6,6 +6,8 @@ import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
+
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,23 @@ import java.util.stream.Stream;
 record PlanFaults(BackupPlan plan, Instant now, boolean backupRunning) {
 
     List<Fault> find() {
-        return Stream.concat(failed().or(this::overdue).stream(), drill().stream()).toList();
+        return Stream.of(failed().or(this::overdue), incomplete(), drill())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Returns whether a warning of a backup means that data or its second copy is at risk. */
+    static boolean isFlaw(Phrase warning) {
+        return warning.key().startsWith("backup.flaw-")
+                || warning.key().equals("backup.without-unread");
+    }
+
+    private Optional<Fault> incomplete() {
+        return Stream.ofNullable(plan.lastSuccess())
+                .flatMap(run -> run.warnings().stream())
+                .filter(PlanFaults::isFlaw)
+                .findFirst()
+                .map(flaw -> Fault.of("CLUSTER_BACKUP_INCOMPLETE", Severity.WARNING, flaw));
     }
 
     private Optional<Fault> failed() {
@@ -24,7 +42,10 @@ record PlanFaults(BackupPlan plan, Instant now, boolean backupRunning) {
                 : Optional.empty();
     }
 
-    /** A new schedule counts from when it was set, however old the last backup is. */
+    /**
+     * A new schedule counts from when it was set, however old the last backup is. One that is dated
+     * far in the future is reported too.
+     */
     private Optional<Fault> overdue() {
         RunSummary last = plan.lastSuccess();
         Instant since =
@@ -33,7 +54,13 @@ record PlanFaults(BackupPlan plan, Instant now, boolean backupRunning) {
                         : plan.settledUntil();
         return Schedule.of(plan.schedule())
                 .longestPause()
-                .filter(pause -> !backupRunning && now.isAfter(since.plus(pause.multipliedBy(2))))
+                .filter(
+                        pause ->
+                                !backupRunning
+                                        && Duration.between(since, now)
+                                                        .abs()
+                                                        .compareTo(pause.multipliedBy(2))
+                                                > 0)
                 .map(
                         pause ->
                                 Fault.of(

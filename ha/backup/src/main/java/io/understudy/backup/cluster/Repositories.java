@@ -4,6 +4,7 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.pack.Inventory;
 import io.understudy.backup.pack.PackedArchives;
 import io.understudy.backup.pack.Scrub;
+import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.Bandwidth;
 import io.understudy.backup.repository.DirectoryRepository;
 import io.understudy.backup.repository.LogPiece;
@@ -21,6 +22,7 @@ import io.understudy.os.files.PrivateFiles;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,9 +30,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -58,6 +63,14 @@ final class Repositories implements AutoCloseable {
     private volatile Optional<Phrase> problem = Optional.empty();
     private Object listedFor = "";
     private long listedAt;
+
+    /** The last backup before the listing; null if there was none. */
+    private volatile RunSummary listedAfter;
+
+    /** Whether an archive may have been replaced since the listing. */
+    private volatile boolean stale;
+
+    private volatile String lastRunSeen = "";
 
     /** On the wire: a plan, and the file that its repository should have. */
     record Probe(BackupPlan plan, String name) {}
@@ -208,6 +221,15 @@ final class Repositories implements AutoCloseable {
                                 .resolve("test"),
                         name);
         repository.put(name, file, bytes -> {});
+        if (plan.offSiteKeep() > 0
+                && repository instanceof RcloneRepository remote
+                && remote.keepsVersions()) {
+            node.tell(
+                    Optional.empty(),
+                    "WARNING",
+                    "OFF_SITE_KEEPS_VERSIONS",
+                    Map.of("target", plan.target()));
+        }
         try {
             for (Map.Entry<NodeName, Boolean> peer : new Peers(node).all().entrySet()) {
                 if (peer.getValue()) {
@@ -252,23 +274,88 @@ final class Repositories implements AutoCloseable {
                 });
     }
 
-    /** Returns a fault while the newest archive cannot be restored. */
+    /** Returns a fault while an archive that the last backup has left cannot be restored. */
     List<Fault> faults() {
         Inventory known = inventory;
         BackupPlan plan = plans.plan();
+        if (listedAfter == null || !listedAfter.equals(plan.lastSuccess()) || problem.isPresent()) {
+            return List.of();
+        }
+        Set<Long> lost = lost(plan.history(prefix()), known);
+        Optional<ArchiveName> last = ArchiveName.parse(listedAfter.archive());
+        if (last.filter(
+                        one ->
+                                known.archivedAway().containsKey(one)
+                                        && !known.damaged().containsKey(one))
+                .isPresent()) {
+            return List.of(
+                    Fault.of(
+                            "CLUSTER_BACKUP_ARCHIVED",
+                            Severity.WARNING,
+                            plan.target(),
+                            known.archivedAway().get(last.get())));
+        }
         return known.index().newest().stream()
-                .limit(1)
+                .filter(
+                        one ->
+                                lost.contains(ArchiveHistory.id(one))
+                                        || last.equals(Optional.of(one)))
                 .filter(known.damaged()::containsKey)
+                .map(known.damaged()::get)
+                .findFirst()
+                .or(() -> lost.stream().max(Comparator.naturalOrder()).map(Repositories::describe))
                 .map(
-                        archive ->
+                        file ->
                                 Fault.of(
                                         "CLUSTER_BACKUP_DAMAGED",
                                         Severity.WARNING,
-                                        plan.options().hasOffSite()
-                                                ? plan.options().offSite()
-                                                : plan.directory(),
-                                        known.damaged().get(archive)))
+                                        plan.target(),
+                                        file))
+                .stream()
                 .toList();
+    }
+
+    /** Returns whether a new backup and its repair would end the fault. */
+    boolean needsRepair() {
+        return !faults().isEmpty()
+                && ArchiveName.parse(listedAfter.archive())
+                        .filter(
+                                one ->
+                                        inventory.archivedAway().containsKey(one)
+                                                && !plans.plan().history(prefix()).isExpected(one))
+                        .isEmpty();
+    }
+
+    /** Returns the expected archives that are missing or damaged before the site's expiry. */
+    Set<Long> lost(ArchiveHistory history, Inventory found) {
+        Set<Long> lost = new HashSet<>(history.stored());
+        found.restorable().archives().keySet().forEach(one -> lost.remove(ArchiveHistory.id(one)));
+        plans.plan()
+                .options()
+                .storage()
+                .expiry()
+                .or(
+                        () ->
+                                Optional.of(Duration.ofDays(history.expiryDays()))
+                                        .filter(age -> !age.isZero()))
+                .ifPresent(
+                        age ->
+                                lost.removeIf(
+                                        id ->
+                                                Instant.ofEpochMilli(id)
+                                                        .plus(age.dividedBy(2))
+                                                        .isBefore(node.wall().instant())));
+        return lost;
+    }
+
+    /** Names an archive of which only the time is known. */
+    static String describe(long id) {
+        return "*-" + ArchiveName.STAMP.format(Instant.ofEpochMilli(id)) + "-*.backup";
+    }
+
+    /** Makes the next listing read every archive's list of packs again. */
+    void forget() {
+        stale = true;
     }
 
     /** Returns this cluster's part of the repository, as last listed. */
@@ -289,7 +376,23 @@ final class Repositories implements AutoCloseable {
     /** Lists this cluster's part of the repository. */
     Inventory list() throws IOException {
         try {
-            Inventory all = inventory.refreshed(require(), prefix());
+            BackupPlan before = plans.plan();
+            Optional<RunSummary> last = before.lastRun();
+            // The other node may have replaced a damaged archive by one of the same size.
+            boolean again =
+                    stale
+                            || last.filter(
+                                            run ->
+                                                    !run.id().equals(lastRunSeen)
+                                                            && !run.node()
+                                                                    .equals(
+                                                                            node.node()
+                                                                                    .name()
+                                                                                    .value()))
+                                    .isPresent();
+            Inventory all = (again ? Inventory.EMPTY : inventory).refreshed(require(), prefix());
+            stale &= !again;
+            lastRunSeen = last.map(RunSummary::id).orElse("");
             BackupOptions options = plans.plan().options();
             // Targets round the age of a file to days.
             Inventory found =
@@ -302,6 +405,7 @@ final class Repositories implements AutoCloseable {
                                                     node.wall().instant().minus(age.minusDays(1))))
                             .orElse(all);
             inventory = found;
+            listedAfter = before.lastSuccess();
             problem = Optional.empty();
             return found;
         } catch (IOException e) {
@@ -321,9 +425,8 @@ final class Repositories implements AutoCloseable {
                 plan.options().pointInTime()
                         ? node.wall().instant().minus(LocalLogCopy.MAX_AGE)
                         : Instant.MAX);
-        if (!plan.options().hasOffSite()
-                && !plan.options().pointInTime()
-                && !(plan.hasOwnDirectory() && plan.isDirectoryIncremental())) {
+        if (!plan.options().hasOffSite() && !plan.hasOwnDirectory()) {
+            listedAfter = null;
             inventory = Inventory.EMPTY;
             index = RepositoryIndex.EMPTY;
             problem = Optional.empty();

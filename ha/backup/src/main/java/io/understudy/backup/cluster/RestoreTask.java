@@ -23,6 +23,7 @@ import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.node.face.RefusedException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -238,6 +239,15 @@ public final class RestoreTask extends ClusterTask {
                 repository.isEmpty() || named
                         ? RepositoryIndex.EMPTY
                         : context.repositories().list().index();
+        if (stored.cut() && order.until() != null) {
+            stored =
+                    repository
+                            .orElseThrow()
+                            .index(order.until())
+                            .only(context.repositories().prefix());
+        }
+        RepositoryIndex listed = stored;
+        stored = listed.filter(archive -> !listed.unconfirmed().contains(archive), piece -> true);
         return isDrill() && repository.isPresent() ? stored : withArchives(stored, onNodes);
     }
 
@@ -248,11 +258,9 @@ public final class RestoreTask extends ClusterTask {
                 (name, archive) ->
                         archives.put(ArchiveName.parse(name).orElseThrow(), archive.bytes()));
         // A named archive is restored as it is, unless a time is named too.
-        return new RepositoryIndex(
+        return RepositoryIndex.of(
                 archives,
-                order.archive() != null && order.until() == null ? List.of() : stored.pieces(),
-                Map.of(),
-                Map.of());
+                order.archive() != null && order.until() == null ? List.of() : stored.pieces());
     }
 
     private void unpack(ArchiveReader reader, Optional<SavedLog> logs)

@@ -2,7 +2,9 @@ package io.understudy.backup.cluster;
 
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.core.time.Schedule;
+
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
@@ -25,6 +27,8 @@ import java.util.function.Function;
  * @param periods apply to scheduled archives
  */
 record Retention(int last, StorageOptions periods, Schedule schedule, ZoneId zone) {
+    /** A little less than a day, so that the next nightly backup deletes what this one spares. */
+    private static final Duration GRACE = Duration.ofHours(20);
 
     /**
      * @param expired oldest first
@@ -47,8 +51,7 @@ record Retention(int last, StorageOptions periods, Schedule schedule, ZoneId zon
                         .filter(one -> one.scheduled() == latest.scheduled())
                         .sorted(
                                 Comparator.<ArchiveName, Boolean>comparing(latest::equals)
-                                        .thenComparing(ArchiveName::created)
-                                        .thenComparing(ArchiveName::toString)
+                                        .thenComparing(ArchiveName.ORDER)
                                         .reversed())
                         .toList();
         Set<ArchiveName> recent = new HashSet<>();
@@ -74,9 +77,34 @@ record Retention(int last, StorageOptions periods, Schedule schedule, ZoneId zon
         return new Decision(
                 alike.stream()
                         .filter(one -> !recent.contains(one) && !older.contains(one))
-                        .sorted(Comparator.comparing(ArchiveName::created))
+                        .sorted(ArchiveName.ORDER)
                         .toList(),
                 older);
+    }
+
+    /**
+     * Returns the archives that have expired only within the last day. A restore may be reading
+     * them.
+     */
+    List<ArchiveName> justExpired(
+            Collection<ArchiveName> all, Set<ArchiveName> damaged, ArchiveName latest) {
+        List<ArchiveName> yesterday =
+                all.stream()
+                        .filter(
+                                one ->
+                                        one.scheduled() == latest.scheduled()
+                                                && Duration.between(one.created(), latest.created())
+                                                                .abs()
+                                                                .compareTo(GRACE)
+                                                        > 0)
+                        .toList();
+        List<ArchiveName> before =
+                decide(yesterday, damaged, yesterday.stream().max(ArchiveName.ORDER)).expired();
+        return decide(all, damaged, Optional.of(latest)).expired().stream()
+                .filter(one -> !before.contains(one))
+                .sorted(ArchiveName.ORDER)
+                .limit(ExtraArchives.MAX)
+                .toList();
     }
 
     private List<ArchiveName> lastOfEach(

@@ -1,6 +1,7 @@
 package io.understudy.backup.cluster;
 
 import io.understudy.backup.api.CopyRequest;
+import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.run.Run;
 import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupRunKind;
@@ -9,6 +10,7 @@ import io.understudy.core.view.CopyRunView;
 import io.understudy.core.view.TasksView.TaskOutcome;
 import io.understudy.core.view.TasksView.TaskResult;
 import io.understudy.text.Phrase;
+
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -30,7 +32,8 @@ record RunSummary(
         List<Phrase> warnings,
         List<String> stores,
         String step,
-        Long totalBytes) {
+        Long totalBytes,
+        ArchiveHistory history) {
     /**
      * Names the part of a backup or verification, as released versions did; the others bear their
      * kind.
@@ -38,6 +41,17 @@ record RunSummary(
     static final String CLUSTER = "cluster";
 
     static RunSummary of(Run run) {
+        return of(run, null);
+    }
+
+    /** Returns the number of a backup; 0 for other runs, and those of 1.1.0 and earlier. */
+    long number() {
+        return archive == null || kind != BackupRunKind.CREATE
+                ? 0
+                : ArchiveName.parse(archive).map(ArchiveName::number).orElse(0L);
+    }
+
+    static RunSummary of(Run run, ArchiveHistory history) {
         CopyRunView.Part part = run.view().parts().get(0);
         boolean scheduled = run.request().by().equals(Run.SCHEDULE);
         return new RunSummary(
@@ -55,7 +69,32 @@ record RunSummary(
                 run.warnings(),
                 run.stores().orElse(null),
                 run.ended() ? null : part.step(),
-                part.ofBytes());
+                part.ofBytes(),
+                history);
+    }
+
+    /** This run may have begun before its node knew of the one that it follows. */
+    RunSummary after(RunSummary before) {
+        if (history == null || before == null || before.archive == null) {
+            return this;
+        }
+        return new RunSummary(
+                id,
+                kind,
+                node,
+                by,
+                scheduled,
+                archive,
+                started,
+                ended,
+                bytes,
+                error,
+                next,
+                warnings,
+                stores,
+                step,
+                totalBytes,
+                history.owning(ArchiveName.parse(before.archive).stream().toList()));
     }
 
     static BackupRunKind kind(Run run) {

@@ -4,6 +4,7 @@ import io.understudy.backup.repository.Bandwidth;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import io.understudy.text.Phrase;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,43 +12,55 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The stored form of {@link BackupStorage}. */
+/**
+ * The stored form of {@link BackupStorage}.
+ *
+ * @param hold null until this release has stored the plan
+ */
 record StorageOptions(
         String incremental,
         String bandwidth,
         int keepDaily,
         int keepWeekly,
         int keepMonthly,
-        int offSiteExpiry) {
+        int offSiteExpiry,
+        List<String> hold) {
     static final String AUTO = "auto";
     static final String ON = "on";
-    static final StorageOptions DEFAULT = new StorageOptions(AUTO, BackupOptions.OFF, 0, 0, 0, 0);
+    static final StorageOptions DEFAULT =
+            new StorageOptions(AUTO, BackupOptions.OFF, 0, 0, 0, 0, null);
 
     /**
      * For a target that an earlier release has set up: the site may rely on self-contained
      * archives.
      */
     static final StorageOptions SELF_CONTAINED =
-            new StorageOptions(BackupOptions.OFF, BackupOptions.OFF, 0, 0, 0, 0);
+            new StorageOptions(BackupOptions.OFF, BackupOptions.OFF, 0, 0, 0, 0, null);
 
     private static final int MAX_EXPIRY_DAYS = 3660;
+    private static final int MAX_HELD = 100;
 
-    StorageOptions with(BackupStorage change) {
-        return change == null
-                ? this
-                : new StorageOptions(
-                        BackupOptions.plain(change.incremental(), incremental)
-                                        .toLowerCase(Locale.ROOT),
-                                BackupOptions.plain(change.bandwidth(), bandwidth),
-                        Objects.requireNonNullElse(change.keepDaily(), keepDaily),
-                                Objects.requireNonNullElse(change.keepWeekly(), keepWeekly),
-                        Objects.requireNonNullElse(change.keepMonthly(), keepMonthly),
-                                Objects.requireNonNullElse(change.offSiteExpiry(), offSiteExpiry));
+    StorageOptions with(BackupStorage given) {
+        BackupStorage change = Objects.requireNonNullElse(given, view());
+        return new StorageOptions(
+                BackupOptions.plain(change.incremental(), incremental).toLowerCase(Locale.ROOT),
+                BackupOptions.plain(change.bandwidth(), bandwidth),
+                Objects.requireNonNullElse(change.keepDaily(), keepDaily),
+                Objects.requireNonNullElse(change.keepWeekly(), keepWeekly),
+                Objects.requireNonNullElse(change.keepMonthly(), keepMonthly),
+                Objects.requireNonNullElse(change.offSiteExpiry(), offSiteExpiry),
+                Objects.requireNonNullElse(change.hold(), view().hold()));
     }
 
     BackupStorage view() {
         return new BackupStorage(
-                incremental, bandwidth, keepDaily, keepWeekly, keepMonthly, offSiteExpiry);
+                incremental,
+                bandwidth,
+                keepDaily,
+                keepWeekly,
+                keepMonthly,
+                offSiteExpiry,
+                Objects.requireNonNullElse(hold, List.of()));
     }
 
     Optional<Duration> expiry() {
@@ -78,6 +91,7 @@ record StorageOptions(
                             Phrase.of("is", bandwidth),
                             Phrase.of("backup.write-bandwidth")));
         }
+        range("hold", view().hold().size(), MAX_HELD).ifPresent(problems::add);
         range("keepDaily", keepDaily, BackupPlan.MAX_KEEP).ifPresent(problems::add);
         range("keepWeekly", keepWeekly, BackupPlan.MAX_KEEP).ifPresent(problems::add);
         range("keepMonthly", keepMonthly, BackupPlan.MAX_KEEP).ifPresent(problems::add);

@@ -2,6 +2,7 @@ package io.understudy.backup.pack;
 
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.os.io.ChunkingOutputStream;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -27,7 +28,10 @@ final class ChunkHasher implements ChunkingOutputStream.ChunkConsumer, AutoClose
         void accept(byte[] hash, byte[] bytes, int offset, int length) throws IOException;
     }
 
-    private record Range(int offset, int length) {}
+    /**
+     * @param first is done before the consumer gets the chunk, which may be empty
+     */
+    private record Range(int offset, int length, Background.Work first) {}
 
     private static final class Batch {
         final ByteBuffer bytes = ByteBuffer.allocate(BATCH_BYTES);
@@ -44,8 +48,13 @@ final class ChunkHasher implements ChunkingOutputStream.ChunkConsumer, AutoClose
         if (filling.bytes.remaining() < length) {
             swap();
         }
-        filling.chunks.add(new Range(filling.bytes.position(), length));
+        filling.chunks.add(new Range(filling.bytes.position(), length, () -> {}));
         filling.bytes.put(bytes, offset, length);
+    }
+
+    /** Does something on the caller's thread, once the consumer has the chunks so far. */
+    void then(Background.Work work) {
+        filling.chunks.add(new Range(0, 0, work));
     }
 
     /** Hands both batches to the consumer. */
@@ -67,8 +76,11 @@ final class ChunkHasher implements ChunkingOutputStream.ChunkConsumer, AutoClose
         filling = hashing;
         hashing = full;
         for (Range chunk : filling.chunks) {
-            consumer.accept(
-                    filling.hashes.remove(), filling.bytes.array(), chunk.offset(), chunk.length());
+            byte[] hash = filling.hashes.remove();
+            chunk.first().run();
+            if (chunk.length() > 0) {
+                consumer.accept(hash, filling.bytes.array(), chunk.offset(), chunk.length());
+            }
         }
         filling.chunks.clear();
         filling.bytes.clear();

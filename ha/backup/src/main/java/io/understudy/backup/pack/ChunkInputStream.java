@@ -1,16 +1,19 @@
 package io.understudy.backup.pack;
 
 import io.understudy.os.io.Seekable;
+import io.understudy.os.io.SegmentedOutput;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The content of an entry of an incremental archive. Returns only authenticated bytes; a failure is
- * final.
+ * The content of an entry of an incremental archive. Returns only authenticated bytes; a failure
+ * lasts until the next seek.
  */
 final class ChunkInputStream extends InputStream implements Seekable {
     private final ChunkList list;
@@ -47,6 +50,7 @@ final class ChunkInputStream extends InputStream implements Seekable {
         cache.expect(uses);
         list.rewind();
         toSkip = position;
+        failure = null;
         plain = ByteBuffer.allocate(0);
     }
 
@@ -63,6 +67,21 @@ final class ChunkInputStream extends InputStream implements Seekable {
         int count = Math.min(length, plain.remaining());
         plain.get(bytes, offset, count);
         return count;
+    }
+
+    /** Keeps the chunks as they are, so that another archive can share them too. */
+    @Override
+    public long transferTo(OutputStream out) throws IOException {
+        long bytes = 0;
+        while (fill()) {
+            bytes += plain.remaining();
+            out.write(plain.array(), plain.position(), plain.remaining());
+            plain.position(plain.limit());
+            if (out instanceof SegmentedOutput segments) {
+                segments.cut();
+            }
+        }
+        return bytes;
     }
 
     private boolean fill() throws IOException {

@@ -3,11 +3,14 @@ package io.understudy.backup.pack;
 import io.understudy.backup.archive.ArchiveKey;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.os.io.ChunkingOutputStream;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -19,6 +22,7 @@ final class ChunkReader implements Closeable {
     private final Consumer<String> damaged;
     private final byte[] stored = new byte[ChunkCodec.MAX_STORED_BYTES];
     private final byte[] plain = new byte[ChunkingOutputStream.MAX_CHUNK_BYTES];
+    private final Set<Pack> reported = new HashSet<>();
     private Pack pack;
     private FileChannel file;
 
@@ -43,7 +47,9 @@ final class ChunkReader implements Closeable {
             }
         }
         if (!codec.decode(chunk, stored, plain)) {
-            damaged.accept(pack.name());
+            if (reported.add(pack)) {
+                damaged.accept(pack.name());
+            }
             throw BackupException.packUnusable(pack.name());
         }
         progress.accept(chunk.storedBytes());
@@ -52,12 +58,13 @@ final class ChunkReader implements Closeable {
 
     private void open(Pack wanted) throws IOException {
         closeFile();
-        pack = wanted;
-        codec.usePack(pack.id());
+        pack = null;
+        codec.usePack(wanted.id());
         try {
-            file = FileChannel.open(cache.path(pack));
+            file = FileChannel.open(cache.path(wanted));
+            pack = wanted;
         } catch (NoSuchFileException e) {
-            throw BackupException.packUnusable(pack.name());
+            throw BackupException.packUnusable(wanted.name());
         }
     }
 

@@ -3,6 +3,8 @@ package io.understudy.backup.pack;
 import io.understudy.backup.archive.EntrySink;
 import io.understudy.backup.archive.EntryWriter;
 import io.understudy.os.io.ChunkingOutputStream;
+import io.understudy.os.io.SegmentedOutput;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -19,6 +23,7 @@ import java.util.stream.Stream;
 final class Deduplicator implements EntrySink, AutoCloseable {
     private final List<Pack> reusable;
     private final ChunkTable known;
+    private final KnownSegments segments;
     private final PackWriter packs;
     private final EntryWriter lists;
     private final LongConsumer progress;
@@ -40,11 +45,13 @@ final class Deduplicator implements EntrySink, AutoCloseable {
     Deduplicator(
             List<Pack> reusable,
             ChunkTable known,
+            KnownSegments segments,
             PackWriter packs,
             EntryWriter lists,
             LongConsumer progress) {
         this.reusable = reusable;
         this.known = known;
+        this.segments = segments;
         this.packs = packs;
         this.lists = lists;
         this.progress = progress;
@@ -54,20 +61,60 @@ final class Deduplicator implements EntrySink, AutoCloseable {
     public void add(String name, EntryWriter.Content content) throws IOException {
         list = new BufferedOutputStream(lists.begin(name));
         previous = Chunk.START;
-        content.writeTo(chunks);
+        content.writeTo(new Output());
         chunks.finish();
         hasher.flush();
         list.flush();
         lists.end();
     }
 
-    private void addChunk(byte[] hash, byte[] bytes, int offset, int length) throws IOException {
+    private final class Output extends SegmentedOutput {
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            chunks.write(bytes, offset, length);
+        }
 
+        @Override
+        public void cut() throws IOException {
+            chunks.finish();
+            hasher.then(segments::end);
+        }
+
+        @Override
+        public boolean reuse(UUID id) throws IOException {
+            cut();
+            hasher.then(() -> segments.begin(id));
+            if (!known().contains(id)) {
+                return false;
+            }
+            hasher.then(
+                    () -> segments.read(id, hash -> refer(hash, known.find(hash).orElseThrow())));
+            cut();
+            progress.accept(0);
+            return true;
+        }
+
+        @Override
+        public Set<UUID> known() {
+            return segments.ids();
+        }
+    }
+
+    private void addChunk(byte[] hash, byte[] bytes, int offset, int length) throws IOException {
         Optional<Chunk> found = known.find(hash);
-        Chunk chunk = found.isPresent() ? found.get() : packs.add(hash, bytes, offset, length);
+        if (found.isEmpty()) {
+            Chunk added = packs.add(hash, bytes, offset, length);
+            found = Optional.of(added.inPack(reusable.size() + added.pack()));
+            known.putIfAbsent(hash, found.get());
+        }
+        refer(hash, found.get());
+    }
+
+    private void refer(byte[] hash, Chunk chunk) throws IOException {
+        segments.add(hash);
         Use use =
                 uses.merge(
-                        chunk.pack() + (found.isPresent() ? 0 : reusable.size()),
+                        chunk.pack(),
                         new Use(uses.size(), chunk.storedBytes()),
                         (first, more) -> new Use(first.number(), first.bytes() + more.bytes()));
         Chunk numbered = chunk.inPack(use.number());
@@ -79,6 +126,7 @@ final class Deduplicator implements EntrySink, AutoCloseable {
     Result finish() throws IOException {
         lists.finish();
         List<Pack> added = packs.finish();
+        segments.save();
         List<Pack> all = Stream.concat(reusable.stream(), added.stream()).toList();
         Map<Pack, Integer> used = new LinkedHashMap<>();
         uses.forEach(

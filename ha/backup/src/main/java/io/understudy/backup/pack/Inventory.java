@@ -1,9 +1,11 @@
 package io.understudy.backup.pack;
 
 import io.understudy.backup.archive.ArchiveKey;
+import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
+
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +43,7 @@ public final class Inventory {
 
     private final Set<Pack> intact = new HashSet<>();
     private final Map<ArchiveName, String> damaged = new HashMap<>();
+    private final Map<ArchiveName, String> archivedAway = new HashMap<>();
 
     private Inventory(
             String place, RepositoryIndex index, Map<ArchiveName, Optional<PackList>> lists) {
@@ -57,7 +61,13 @@ public final class Inventory {
                                                                 && !isMarked(pack.prefix(), name))
                                         .ifPresent(intact::add));
         for (ArchiveName archive : index.archives().keySet()) {
-            if (!lists.containsKey(archive) || isMarked(archive.prefix(), archive.toString())) {
+            Stream.concat(Stream.of(archive.toString()), packsOf(archive).map(Pack::name))
+                    .filter(index.archivedAway()::contains)
+                    .findFirst()
+                    .ifPresent(file -> archivedAway.put(archive, file));
+            if (!(lists.containsKey(archive) || archivedAway.containsKey(archive))
+                    || index.unconfirmed().contains(archive)
+                    || isMarked(archive.prefix(), archive.toString())) {
                 damaged.put(archive, archive.toString());
             } else {
                 packsOf(archive)
@@ -85,6 +95,8 @@ public final class Inventory {
                     && lists.containsKey(archive)
                     && bytes == index.archives().getOrDefault(archive, bytes)) {
                 read.put(archive, lists.get(archive));
+                continue;
+            } else if (found.archivedAway().contains(archive.toString())) {
                 continue;
             }
             try (InputStream in = new BufferedInputStream(repository.open(archive.toString()))) {
@@ -125,6 +137,55 @@ public final class Inventory {
     /** Returns the archives that cannot be restored whole, each with a missing or damaged file. */
     public Map<ArchiveName, String> damaged() {
         return Collections.unmodifiableMap(damaged);
+    }
+
+    /** Returns the archives that need a file from an archival storage class, each with one. */
+    public Map<ArchiveName, String> archivedAway() {
+        return Collections.unmodifiableMap(archivedAway);
+    }
+
+    /** Returns whether an archive is here, and can be restored whole at once. */
+    public boolean isReady(ArchiveName archive) {
+        return index.archives().containsKey(archive)
+                && !damaged.containsKey(archive)
+                && !archivedAway.containsKey(archive);
+    }
+
+    /**
+     * Returns the packs of an archive with their indexes, if this place lacks them or has them
+     * damaged.
+     */
+    public List<String> lacking(InputStream archive) throws IOException {
+        if (!ArchiveKey.isIncremental(archive.readNBytes(ArchiveKey.HEADER_BYTES))) {
+            return List.of();
+        }
+        return PackList.read(archive, pack -> pack)
+                .orElseThrow(BackupException::damaged)
+                .packs()
+                .stream()
+                .filter(pack -> !intact.contains(pack))
+                .flatMap(pack -> Stream.of(pack.name(), pack.indexName()))
+                .toList();
+    }
+
+    /**
+     * Returns the age at which the site has deleted files, if it looks as if it does: packs are
+     * gone with their indexes, and nothing as old is left.
+     */
+    public Optional<Duration> observedExpiry(Instant now) {
+        return lists.keySet().stream()
+                .flatMap(this::packsOf)
+                .filter(pack -> !hasIndex(pack) && !index.packFiles().containsKey(pack.name()))
+                .map(Pack::created)
+                .max(Comparator.naturalOrder())
+                .filter(
+                        lost ->
+                                Stream.concat(
+                                                intact.stream().map(Pack::created),
+                                                index.archives().keySet().stream()
+                                                        .map(ArchiveName::created))
+                                        .allMatch(lost::isBefore))
+                .map(lost -> Duration.between(lost, now));
     }
 
     /** Returns the size of an incremental archive. */
@@ -198,7 +259,7 @@ public final class Inventory {
     }
 
     /** Names the file whose presence says that another file was found damaged. */
-    static String marker(String prefix, String file) {
+    public static String marker(String prefix, String file) {
         return prefix + RepositoryIndex.PACKS + "/" + lastPart(file) + DAMAGED;
     }
 
@@ -210,11 +271,9 @@ public final class Inventory {
         return index.packFiles().containsKey(marker(prefix, file));
     }
 
-    /** Returns the last incremental archive up to a time. */
-    Optional<ArchiveName> previous(Instant now) {
-        return index.newest().stream()
-                .filter(archive -> !archive.created().isAfter(now) && list(archive).isPresent())
-                .findFirst();
+    /** Returns the last incremental archive. */
+    Optional<ArchiveName> previous() {
+        return index.newest().stream().filter(archive -> list(archive).isPresent()).findFirst();
     }
 
     Optional<PackList> list(ArchiveName archive) {
@@ -225,8 +284,9 @@ public final class Inventory {
         return list(archive).stream().flatMap(list -> list.packs().stream());
     }
 
-    Set<Pack> intactPacks() {
-        return intact;
+    /** Returns those that can be read at once. */
+    List<Pack> intactPacks() {
+        return intact.stream().filter(pack -> !index.archivedAway().contains(pack.name())).toList();
     }
 
     boolean hasIndex(Pack pack) {

@@ -11,6 +11,7 @@ import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.Repository;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.Scratch;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,21 +68,29 @@ public record PackStore(
             requireSpace(work, 2 * capacity * (Chunk.HASH_BYTES + Chunk.BYTES));
             Path lists = scratch.file("lists");
             Deduplicator.Result result;
-            try (ChunkTable known = new ChunkTable(scratch.file("table"), capacity);
-                    PackWriter packs =
-                            new PackWriter(
-                                    repository, name, key, scratch.file("staging"), progress);
-                    OutputStream file = new BufferedOutputStream(Files.newOutputStream(lists));
-                    Deduplicator deduplicator =
-                            new Deduplicator(
-                                    indexes.packs(),
-                                    known,
-                                    packs,
-                                    new EntryWriter(file),
-                                    progress)) {
+            try (ChunkTable known = new ChunkTable(scratch.file("table"), capacity)) {
                 indexes.load(key, known, progress);
-                entries.addTo(deduplicator);
-                result = deduplicator.finish();
+                try (KnownSegments segments =
+                                new KnownSegments(
+                                        work.resolve("segments"),
+                                        scratch.file("segments"),
+                                        known,
+                                        name.number());
+                        PackWriter packs =
+                                new PackWriter(
+                                        repository, name, key, scratch.file("staging"), progress);
+                        OutputStream file = new BufferedOutputStream(Files.newOutputStream(lists));
+                        Deduplicator deduplicator =
+                                new Deduplicator(
+                                        indexes.packs(),
+                                        known,
+                                        segments,
+                                        packs,
+                                        new EntryWriter(file),
+                                        progress)) {
+                    entries.addTo(deduplicator);
+                    result = deduplicator.finish();
+                }
             }
             out.write(key.header());
             ArchiveWriter.writeBlocks(

@@ -1,6 +1,7 @@
 package io.understudy.backup.pack;
 
 import io.understudy.backup.repository.ArchiveName;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ final class ReusePolicy {
 
     /** Returns the packs of the previous archive and of interrupted backups since, newest first. */
     static List<Pack> reusable(Inventory inventory, Instant now, Optional<Duration> expiry) {
-        Optional<ArchiveName> previous = inventory.previous(now);
+        Optional<ArchiveName> previous = inventory.previous();
         Instant since = previous.map(ArchiveName::created).orElse(Instant.MIN);
         Set<Pack> dense =
                 previous.flatMap(inventory::list).map(ReusePolicy::withoutSparse).orElse(Set.of());

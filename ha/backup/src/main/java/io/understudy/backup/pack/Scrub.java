@@ -11,6 +11,7 @@ import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
 import io.understudy.os.files.DurableFile;
 import io.understudy.storage.snapshot.Scratch;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -55,8 +56,9 @@ public record Scrub(Repository repository, String prefix, Path work, LongConsume
             throws IOException {
         Instant since =
                 Stream.concat(
-                                inventory.previous(now).map(ArchiveName::created).stream(),
-                                lastRun().filter(time -> !time.isAfter(now)).stream())
+                                inventory.previous().map(ArchiveName::created).stream(),
+                                lastRun().stream())
+                        .filter(time -> !time.isAfter(now))
                         .max(Comparator.naturalOrder())
                         .orElse(now);
         Predicate<String> due = name -> cycle(name, since) != cycle(name, now);
@@ -67,7 +69,10 @@ public record Scrub(Repository repository, String prefix, Path work, LongConsume
         damaged.addAll(
                 check(
                         restorable.newest().stream()
-                                .filter(archive -> inventory.list(archive).isPresent()),
+                                .filter(
+                                        archive ->
+                                                inventory.list(archive).isPresent()
+                                                        && inventory.isReady(archive)),
                         ArchiveName::toString,
                         due,
                         (archive, in) -> PackedArchives.verifyLists(in, passphrase)));
@@ -98,6 +103,16 @@ public record Scrub(Repository repository, String prefix, Path work, LongConsume
 
     private static long cycle(String name, Instant time) {
         return Math.floorDiv(time.getEpochSecond() + name.hashCode(), CYCLE_SECONDS);
+    }
+
+    /** Throws if a file that is named as a pack does not have that pack's content. */
+    public static void checkPack(String name, Path file) throws IOException {
+        Optional<Pack> pack = Pack.parse(name).filter(one -> one.name().equals(name));
+        try (InputStream content = Files.newInputStream(file)) {
+            if (pack.isPresent()) {
+                checkPack(pack.get(), content);
+            }
+        }
     }
 
     private static void checkPack(Pack pack, InputStream content) throws IOException {

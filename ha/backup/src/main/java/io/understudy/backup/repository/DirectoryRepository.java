@@ -4,19 +4,20 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -24,11 +25,25 @@ import java.util.stream.Stream;
 /** A directory, usually on a share. */
 public record DirectoryRepository(Path root) implements Repository {
     private static final int DEPTH = 4;
-    private static final long RESERVE_BYTES = 256L << 20;
+    private static final long MIN_RESERVE_BYTES = 256L << 20;
+    private static final long MAX_RESERVE_BYTES = 4L << 30;
 
-    /** Returns the sizes of the files by name, including those whose upload was cut. */
-    private Map<String, Long> files() throws IOException {
-        Map<String, Long> files = new HashMap<>();
+    /** Throws unless the reserve stays free, since the databases may be on the same file system. */
+    public static void requireSpace(Path directory, long bytes) throws IOException {
+        FileStore store = Files.getFileStore(directory);
+        long required =
+                bytes
+                        + Math.max(
+                                MIN_RESERVE_BYTES,
+                                Math.min(MAX_RESERVE_BYTES, store.getTotalSpace() / 20));
+        if (store.getUsableSpace() < required) {
+            throw BackupException.noSpace(directory, required, store.getUsableSpace());
+        }
+    }
+
+    @Override
+    public RepositoryIndex index(Instant around) throws IOException {
+        Listing files = new Listing(around);
         for (Path top : DurableFile.list(root)) {
             // Other directories may be somebody else's, and large.
             boolean ours =
@@ -39,19 +54,15 @@ public record DirectoryRepository(Path root) implements Repository {
                         .limit(MAX_FILES)
                         .forEach(
                                 file ->
-                                        files.put(
+                                        files.add(
                                                 root.relativize(file).toString(),
-                                                file.toFile().length()));
+                                                file.toFile().length(),
+                                                false));
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             }
         }
-        return files;
-    }
-
-    @Override
-    public RepositoryIndex index() throws IOException {
-        return RepositoryIndex.of(files(), name -> true);
+        return files.index(false);
     }
 
     @Override
@@ -66,10 +77,7 @@ public record DirectoryRepository(Path root) implements Repository {
 
     @Override
     public void put(String name, Path source, LongConsumer progress) throws IOException {
-        long usable = Files.getFileStore(root).getUsableSpace();
-        if (usable < Files.size(source) + RESERVE_BYTES) {
-            throw BackupException.noSpace(root, Files.size(source) + RESERVE_BYTES, usable);
-        }
+        requireSpace(root, Files.size(source));
         Path file = root.resolve(name);
         makeBelowRoot(file.getParent());
         try (FileChannel channel =

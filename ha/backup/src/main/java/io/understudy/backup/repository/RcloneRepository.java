@@ -9,23 +9,24 @@ import io.understudy.os.io.Streams;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.Scratch;
 import io.understudy.text.Phrase;
+
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -37,9 +38,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * An off-site target, reached through the host's rclone. Nothing is renamed or overwritten there,
- * so credentials that can only add and read are enough. An archive counts once its checksum file is
- * beside it, which is written after the archive was read back.
+ * An off-site target, reached through the host's rclone. Only a repair overwrites anything, so
+ * credentials that can only add and read are enough. An archive gets its checksum file after it was
+ * read back.
  */
 public final class RcloneRepository implements Repository, AutoCloseable {
     /** Follows an archive's name in that of its checksum file. */
@@ -52,11 +53,20 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                     "--low-level-retries=3",
                     "--contimeout=15s",
                     "--timeout=2m",
-                    "--s3-chunk-size=16M");
+                    "--s3-chunk-size=16M",
+                    "--b2-hard-delete",
+                    "--drive-use-trash=false");
     private static final Pattern TOKEN = Pattern.compile("(?m)^token = (.+)$");
     private static final Duration SHORT = Duration.ofMinutes(15);
     private static final Duration LONG = Duration.ofHours(48);
     private static final int BATCH = 32;
+
+    /** The storage classes of S3, OSS, COS and Azure whose files cannot be read at once. */
+    private static final Pattern ARCHIVAL = Pattern.compile("(?i)glacier|(deep_?)?(cold)?archive");
+
+    /** rclone takes a file for absent if one request for it fails. */
+    private static final int ABSENT_ATTEMPTS = 3;
+
     private static final int DOWNLOAD_ATTEMPTS = 30;
     private static final Duration DOWNLOAD_PAUSE = Duration.ofSeconds(10);
 
@@ -257,16 +267,17 @@ public final class RcloneRepository implements Repository, AutoCloseable {
         return Rclone.path(remote, name);
     }
 
-    /** Returns the sizes of the files by name, including those whose upload was cut. */
-    private Map<String, Long> files() throws IOException {
-        Map<String, Long> files = new HashMap<>();
+    @Override
+    public RepositoryIndex index(Instant around) throws IOException {
+        Listing files = new Listing(around);
+        int count = 0;
         try (Call call =
                 new Call()
                         .start(
                                 "lsf",
                                 "--recursive",
                                 "--files-only",
-                                "--format=sp",
+                                "--format=sTp",
                                 "--include=/*.backup*",
                                 "--include=/*" + LogPiece.DIRECTORY + "/**",
                                 "--include=/*-" + RepositoryIndex.PACKS + "/*",
@@ -274,27 +285,60 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                                 remote)) {
             BufferedReader lines = call.process.inputReader(StandardCharsets.UTF_8);
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                String[] fields = line.split(";", 2);
-                if (fields.length == 2 && fields[0].matches("\\d{1,18}")) {
-                    files.put(fields[1], Long.valueOf(fields[0]));
+                String[] fields = line.split(";", 3);
+                if (fields.length == 3 && fields[0].matches("\\d{1,18}")) {
+                    files.add(
+                            fields[2],
+                            Long.parseLong(fields[0]),
+                            ARCHIVAL.matcher(fields[1]).matches());
                 }
-                if (files.size() > MAX_FILES) {
+                if (++count > MAX_FILES) {
                     throw failed(Phrase.of("backup.too-many-files", MAX_FILES));
                 }
             }
             call.finish(SHORT, bytes -> {}, Rclone.DIRECTORY_NOT_FOUND);
         }
-        return files;
+        return files.index(true);
     }
 
-    @Override
-    public RepositoryIndex index() throws IOException {
-        Map<String, Long> files = files();
-        return RepositoryIndex.of(files, name -> files.getOrDefault(name + CHECKSUM, 0L) > 0);
+    /**
+     * Returns whether an S3 bucket keeps the versions of deleted files; false if it does not say.
+     */
+    public boolean keepsVersions() {
+        if (!configuration().matches("(?s).*\\btype\\s*=\\s*s3\\b.*")) {
+            return false;
+        }
+        try (Call call = new Call().start("backend", "versioning", "--", remote)) {
+            return new String(call.process.getInputStream().readNBytes(64), StandardCharsets.UTF_8)
+                    .contains("Enabled");
+        } catch (IOException e) {
+            return false;
+        }
     }
 
+    /** None of our files is empty, so an empty answer is a failure of the target. */
     @Override
     public InputStream open(String name) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            PushbackInputStream in = new PushbackInputStream(cat(name));
+            try {
+                int first = in.read();
+                if (first < 0) {
+                    throw failed(Phrase.of("backup.not-delivered", name));
+                }
+                in.unread(first);
+                return in;
+            } catch (IOException e) {
+                in.close();
+                if (attempt == ABSENT_ATTEMPTS) {
+                    throw e;
+                }
+                pause(Duration.ofSeconds(attempt - 1));
+            }
+        }
+    }
+
+    private InputStream cat(String name) throws IOException {
         Call call = new Call().start("cat", "--no-traverse", "--", path(name));
         return new FilterInputStream(call.process.getInputStream()) {
             @Override
@@ -341,7 +385,7 @@ public final class RcloneRepository implements Repository, AutoCloseable {
                 return fetchOnce(names, into, progress);
             } catch (BackupException e) {
                 progress.accept(0);
-                pause();
+                pause(DOWNLOAD_PAUSE);
             }
         }
         return fetchOnce(names, into, progress);
@@ -349,26 +393,28 @@ public final class RcloneRepository implements Repository, AutoCloseable {
 
     @Override
     public Path fetchOnce(List<String> names, Path into, LongConsumer progress) throws IOException {
-        if (!names.isEmpty()) {
+        List<String> missing = names;
+        for (int attempt = 0; attempt < ABSENT_ATTEMPTS && !missing.isEmpty(); attempt++) {
             try (Call call = new Call()) {
                 call.start(
                                 "copy",
                                 "--no-traverse",
                                 "--transfers=8",
-                                call.only(names),
+                                call.only(missing),
                                 "--",
                                 remote,
                                 into.toString())
                         .finish(LONG, progress, 0);
             }
+            missing = missing.stream().filter(name -> !Files.exists(into.resolve(name))).toList();
         }
         return into;
     }
 
     /** rclone's own retries do not cover its first connection. */
-    private static void pause() throws InterruptedIOException {
+    private static void pause(Duration time) throws InterruptedIOException {
         try {
-            TimeUnit.SECONDS.sleep(DOWNLOAD_PAUSE.toSeconds());
+            TimeUnit.SECONDS.sleep(time.toSeconds());
         } catch (InterruptedException e) {
             throw BackupException.interrupted();
         }
@@ -439,12 +485,24 @@ public final class RcloneRepository implements Repository, AutoCloseable {
             }
         }
         if (ArchiveName.parse(name).isPresent()) {
-            try (Call holder = new Call()) {
-                upload(
-                        name + CHECKSUM,
-                        holder.write("checksum", checksum + "  " + name + "\n"),
-                        progress);
-            }
+            putChecksum(name, checksum, progress);
+        }
+    }
+
+    @Override
+    public void confirm(ArchiveName archive, LongConsumer progress) throws IOException {
+        try (InputStream stored = Streams.counted(open(archive.toString()), progress)) {
+            putChecksum(archive.toString(), checksum(stored, NativeCrypto.sha256()), progress);
+        }
+    }
+
+    private void putChecksum(String name, String checksum, LongConsumer progress)
+            throws IOException {
+        try (Call holder = new Call()) {
+            upload(
+                    name + CHECKSUM,
+                    holder.write("checksum", checksum + "  " + name + "\n"),
+                    progress);
         }
     }
 

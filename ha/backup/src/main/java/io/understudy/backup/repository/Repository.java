@@ -3,6 +3,7 @@ package io.understudy.backup.repository;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -17,8 +18,16 @@ public interface Repository extends FileSource {
         void read(String name, InputStream content) throws IOException;
     }
 
-    /** Lists the archives and logs that are complete. */
-    RepositoryIndex index() throws IOException;
+    /** Lists the files. Of a very long log it takes the part around a time. */
+    RepositoryIndex index(Instant around) throws IOException;
+
+    /** Lists the files, with the newest log. */
+    default RepositoryIndex index() throws IOException {
+        return index(Instant.MAX);
+    }
+
+    /** Records that an archive which was found here has been read whole. */
+    default void confirm(ArchiveName archive, LongConsumer progress) throws IOException {}
 
     InputStream open(String name) throws IOException;
 

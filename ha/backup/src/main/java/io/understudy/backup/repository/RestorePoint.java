@@ -3,9 +3,9 @@ package io.understudy.backup.repository;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Store;
 import io.understudy.text.Phrase;
+
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,25 +34,14 @@ public record RestorePoint(
             Predicate<Store> wanted,
             Optional<Instant> until)
             throws BackupException {
-        Map<Store, List<LogChain>> chains = new HashMap<>(index.chains());
-        chains.keySet().removeIf(wanted.negate());
-        Comparator<RestorePoint> best =
-                until.isPresent()
-                        ? Comparator.comparingInt(point -> point.logs.size())
-                        : Comparator.comparing(RestorePoint::reach);
-        RestorePoint point =
-                index.newest().stream()
-                        .filter(archives)
-                        .map(archive -> from(archive, chains, until))
-                        .max(best.thenComparing(one -> one.archive.created()))
-                        .orElseThrow(
-                                () ->
-                                        new BackupException(
-                                                Phrase.of("backup.none-there"),
-                                                Phrase.of("backup.see-list")));
+        List<ArchiveName> candidates = index.newest().stream().filter(archives).toList();
+        if (candidates.isEmpty()) {
+            throw new BackupException(Phrase.of("backup.none-there"), Phrase.of("backup.see-list"));
+        }
+        RestorePoint point = best(index, candidates, wanted, until);
         if (until.isPresent() && point.logs.isEmpty()) {
             String windows =
-                    chains.entrySet().stream()
+                    chains(index, wanted).entrySet().stream()
                             .flatMap(
                                     one ->
                                             LogChain.windows(one.getValue()).stream()
@@ -72,6 +61,33 @@ public record RestorePoint(
                     Phrase.of("backup.choose-time"));
         }
         return point;
+    }
+
+    /**
+     * As {@link #choose}, among at least one archive, newest first, and whether or not it reaches
+     * the time.
+     */
+    public static RestorePoint best(
+            RepositoryIndex index,
+            List<ArchiveName> candidates,
+            Predicate<Store> wanted,
+            Optional<Instant> until) {
+        Map<Store, List<LogChain>> chains = chains(index, wanted);
+        return candidates.stream()
+                .map(archive -> from(archive, chains, until))
+                .reduce(
+                        (point, older) ->
+                                (until.isPresent()
+                                                ? older.logs.size() > point.logs.size()
+                                                : older.reachesFurther(point))
+                                        ? older
+                                        : point)
+                .orElseThrow();
+    }
+
+    private static Map<Store, List<LogChain>> chains(
+            RepositoryIndex index, Predicate<Store> wanted) {
+        return index.filter(any -> true, piece -> wanted.test(piece.store())).chains();
     }
 
     /** Chooses the last archive up to a time, for data that has no log, such as a directory. */
@@ -118,7 +134,25 @@ public record RestorePoint(
             throws BackupException {
         for (Map.Entry<Store, List<LogChain>> chains : index.chains().entrySet()) {
             Store store = chains.getKey();
-            Instant saved = chains.getValue().get(0).last().time().truncatedTo(ChronoUnit.SECONDS);
+            // A chain that only earlier archives lead to has been replaced, whatever its times are.
+            Instant saved =
+                    chains.getValue().stream()
+                            .filter(
+                                    chain ->
+                                            !logs.containsKey(store)
+                                                    || chain.bases().isEmpty()
+                                                    || chain.bases().stream()
+                                                            .anyMatch(
+                                                                    base ->
+                                                                            ArchiveName.ORDER
+                                                                                            .compare(
+                                                                                                    base
+                                                                                                            .archive(),
+                                                                                                    archive)
+                                                                                    >= 0))
+                            .findFirst()
+                            .map(chain -> chain.last().time().truncatedTo(ChronoUnit.SECONDS))
+                            .orElse(Instant.MIN);
             if (until.isEmpty() && wanted.test(store) && saved.isAfter(timeOf(store))) {
                 throw new BackupException(
                         Phrase.of("backup.log-gap", store, timeOf(store), saved), next);
@@ -126,11 +160,18 @@ public record RestorePoint(
         }
     }
 
-    private Instant reach() {
+    /** Times are compared only where nothing else tells, because a clock may have been wrong. */
+    private boolean reachesFurther(RestorePoint newer) {
         return logs.keySet().stream()
-                .map(this::timeOf)
-                .max(Comparator.naturalOrder())
-                .orElse(archive.created());
+                .anyMatch(
+                        store ->
+                                newer.logs.containsKey(store)
+                                        ? lastEpoch(store) > newer.lastEpoch(store)
+                                        : timeOf(store).isAfter(newer.timeOf(store)));
+    }
+
+    private long lastEpoch(Store store) {
+        return logs.get(store).get(logs.get(store).size() - 1).epoch();
     }
 
     /** Returns the time whose data a store gets. */

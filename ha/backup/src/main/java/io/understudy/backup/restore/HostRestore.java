@@ -25,6 +25,7 @@ import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.storage.snapshot.Snapshots;
 import io.understudy.text.Phrase;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -69,7 +70,12 @@ public record HostRestore(
         }
         Path dump = dump(data, store);
         Files.createDirectories(dump.getParent(), PrivateFiles.NEW_DIRECTORY);
-        Files.copy(content, dump);
+        try {
+            Files.copy(content, dump);
+        } catch (IOException e) {
+            Files.deleteIfExists(dump);
+            throw e;
+        }
         return () -> {};
     }
 

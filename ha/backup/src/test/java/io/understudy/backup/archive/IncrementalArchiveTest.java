@@ -15,14 +15,25 @@ import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.DirectoryRepository;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
+import io.understudy.backup.repository.RestorePoint;
+import io.understudy.backup.restore.RestoreSource;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.os.files.DurableFile;
+import io.understudy.os.process.Command;
 import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.storage.directory.DirectoryBackup;
 import io.understudy.storage.directory.RestoredDirectory;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -39,13 +50,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Incremental archives of a directory, in a repository whose transfers are counted and can fail.
@@ -60,6 +67,7 @@ class IncrementalArchiveTest {
     @TempDir private Path directory;
     private Path site;
     private Path root;
+    private long backups;
     private Instant now = Instant.parse("2027-01-01T02:30:00Z");
     private Passphrase passphrase = TestArchive.PASSPHRASE;
     private Optional<Duration> expiry = Optional.empty();
@@ -70,7 +78,7 @@ class IncrementalArchiveTest {
         final AtomicLong fetched = new AtomicLong();
 
         @Override
-        public RepositoryIndex index() throws IOException {
+        public RepositoryIndex index(Instant around) throws IOException {
             return new DirectoryRepository(root).index();
         }
 
@@ -128,7 +136,7 @@ class IncrementalArchiveTest {
         now = now.plus(Duration.ofDays(1));
         target.sent.set(0);
         target.fetched.set(0);
-        ArchiveName name = new ArchiveName(PREFIX, now, "alpha", true);
+        ArchiveName name = new ArchiveName(PREFIX, now, "alpha", ++backups, true);
         Path work = directory.resolve("work");
         new Scrub(target, PREFIX, work, bytes -> {}).run(inventory(), now, passphrase);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -146,7 +154,9 @@ class IncrementalArchiveTest {
                                                     directory,
                                                     new DirectoryConfiguration(
                                                             "site", Duration.ZERO, List.of()),
-                                                    Clock.systemUTC())
+                                                    Clock.offset(
+                                                            Clock.systemUTC(),
+                                                            Duration.ofSeconds(2)))
                                             ::write);
                             sink.add(TestArchive.LAB.entry(), empty -> {});
                         });
@@ -374,5 +384,148 @@ class IncrementalArchiveTest {
         }
         assertTrue(fetched < 12L * content.length);
         assertRestores(content, backUp(), "a");
+    }
+
+    @Test
+    void equalFilesAreSentOnceAndAChangedSmallFileCostsLittle() throws IOException {
+        byte[] equal = write("copy-0", 2 * MIB);
+        for (int i = 1; i < 10; i++) {
+            Files.write(site.resolve("copy-" + i), equal);
+        }
+        for (int i = 0; i < 3000; i++) {
+            write("small/" + i, 1000);
+        }
+        backUp();
+        assertTrue(target.sent.get() < 6 * MIB, target.sent::toString);
+        byte[] changed = null;
+        for (int i = 0; i < 3000; i += 100) {
+            changed = write("small/" + i, 1000);
+        }
+        ArchiveName second = backUp();
+        assertTrue(target.sent.get() < 150_000, target.sent::toString);
+        assertRestores(changed, second, "small/2900");
+        assertRestores(equal, second, "copy-9");
+    }
+
+    private RestoreSource source() throws IOException {
+        RepositoryIndex index = target.index();
+        return new RestoreSource(
+                new RestoreSource.Archives(target, index, Optional.empty(), passphrase, this::open),
+                among -> RestorePoint.choose(index, among, any -> false, Optional.empty()));
+    }
+
+    /** Returns the losses, as sentences. */
+    private List<String> restoreAll(Path output) throws IOException {
+        try (RestoreSource source = source();
+                RestoredDirectory restored = new RestoredDirectory(output, Clock.systemUTC())) {
+            source.readOnly(
+                    TestArchive.NMS,
+                    new ArchiveReader.Visitor() {
+                        @Override
+                        public void store(Store store, InputStream content) throws IOException {
+                            restored.unpack(content);
+                        }
+                    });
+            restored.install();
+            return source.losses().stream().map(Object::toString).toList();
+        }
+    }
+
+    @Test
+    void aRestoreGoesOnAfterDamageAndTakesWhatIsLostFromTheArchiveBefore() throws IOException {
+        Map<String, byte[]> older = new TreeMap<>();
+        for (int i = 0; i < 400; i++) {
+            String name = "d" + i / 20 + "/f" + i;
+            older.put(name, write(name, i % 50 == 7 ? 300_000 : 3000));
+        }
+        backUp();
+        List<Path> shared = files(".pack");
+        Map<String, byte[]> newest = new TreeMap<>(older);
+        for (String name : older.keySet()) {
+            if (random.nextInt(4) == 0) {
+                newest.put(name, write(name, 3000));
+            }
+        }
+        backUp();
+        for (int trial = 0; trial < 12; trial++) {
+            Path pack = files(".pack").get(trial % 2);
+            byte[] intact = Files.readAllBytes(pack);
+            byte[] damaged = intact.clone();
+            damaged[random.nextInt(damaged.length)] ^= 1;
+            Files.write(pack, damaged);
+            if (trial == 11) {
+                Files.delete(pack);
+            }
+            Path output = directory.resolve("restored-" + trial);
+            List<String> losses = restoreAll(output);
+            int differing = 0;
+            for (String name : newest.keySet()) {
+                byte[] found =
+                        Files.exists(output.resolve(name))
+                                ? Files.readAllBytes(output.resolve(name))
+                                : null;
+                if (!Arrays.equals(found, newest.get(name))) {
+                    differing++;
+                    assertTrue(
+                            found == null
+                                    ? shared.contains(pack)
+                                    : Arrays.equals(found, older.get(name)),
+                            name + losses);
+                }
+            }
+            assertTrue(differing == 0 || !losses.isEmpty(), "trial " + trial);
+            assertTrue(trial == 11 ? differing > 50 : differing < 25, differing + " " + losses);
+            Files.write(pack, intact);
+        }
+    }
+
+    @Test
+    void aBusySqliteDatabaseIsArchivedAsItOnceWas() throws Exception {
+        String script =
+                """
+                import sqlite3, sys, time
+                db = sqlite3.connect(sys.argv[1], isolation_level=None)
+                db.executescript('''pragma synchronous=off; create table t(v); create index i on t(v);
+                    with recursive n(i) as (select 1 union all select i + 1 from n limit 30000)
+                    insert into t select randomblob(200) from n''')
+                print(flush=True)
+                for _ in range(600):
+                    db.execute("insert into t select randomblob(200) from t limit 20")
+                    time.sleep(0.1)
+                """;
+        Process writer = new ProcessBuilder("python3", "-c", script, site + "/app.db").start();
+        try {
+            assertEquals('\n', writer.getInputStream().read());
+            for (int i = 0; i < 3; i++) {
+                Path restored = extract(open(backUp()), "app.db");
+                assertEquals(
+                        Optional.of("ok"),
+                        Command.of(
+                                        "python3",
+                                        "-c",
+                                        "import sqlite3, sys; print(*sqlite3.connect(sys.argv[1]).execute('pragma integrity_check').fetchone())",
+                                        restored.toString())
+                                .output(Duration.ofMinutes(1))
+                                .map(String::strip));
+            }
+        } finally {
+            writer.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aSparseFileIsRestoredSparse() throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(site + "/sparse", "rw")) {
+            file.seek(20 * MIB);
+            file.write(1);
+            file.setLength(40 * MIB);
+        }
+        Path restored = extract(open(backUp()), "sparse");
+        assertEquals(-1, Files.mismatch(restored, site.resolve("sparse")));
+        String blocks =
+                Command.of("stat", "-c", "%b", restored.toString())
+                        .output(Duration.ofMinutes(1))
+                        .orElseThrow();
+        assertTrue(Long.parseLong(blocks.strip()) * 512 < MIB, blocks);
     }
 }

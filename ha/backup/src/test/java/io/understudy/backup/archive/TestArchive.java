@@ -9,6 +9,7 @@ import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.node.NodeName;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -80,6 +81,7 @@ final class TestArchive {
                 "/none/secret",
                 "/none/data",
                 files,
+                List.of(),
                 List.of());
     }
 

@@ -21,6 +21,7 @@ import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
+
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,6 +71,7 @@ public final class BackupTestNode implements AutoCloseable {
         public volatile List<GroupConfiguration> groups = List.of();
         public volatile Optional<NodeName> active = Optional.of(LoopbackNode.BETA);
         volatile boolean peerHeard = true;
+        volatile Optional<String> damage = Optional.empty();
 
         /** The real database of each node. */
         volatile Function<NodeName, BaseBackups> replicas;
@@ -171,7 +173,7 @@ public final class BackupTestNode implements AutoCloseable {
                     shared.replicas != null
                             ? Optional.of(shared.replicas.apply(node.name()))
                             : shared.database
-                                    .or(() -> Optional.of(new Keeper(shared.log)))
+                                    .or(() -> Optional.of(new Keeper(shared.log, shared.damage)))
                                     .filter(any -> isActive());
             case "wall" -> Clock.fixed(shared.now.minus(shared.clockBack), ZoneOffset.UTC);
             case "nanos" -> (LongSupplier) () -> shared.now.toEpochMilli() * 1_000_000;
@@ -217,7 +219,8 @@ public final class BackupTestNode implements AutoCloseable {
     }
 
     /** Writes a base backup of two empty files. */
-    private record Keeper(Optional<ChangeLog> changeLog) implements BaseBackups {
+    private record Keeper(Optional<ChangeLog> changeLog, Optional<String> damage)
+            implements BaseBackups {
 
         @Override
         public List<String> uncopiedTables() {

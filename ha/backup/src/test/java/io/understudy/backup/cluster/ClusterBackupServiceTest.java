@@ -10,6 +10,8 @@ import io.understudy.backup.api.ClusterBackups.BackupScheduleChange;
 import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
+import io.understudy.backup.pack.PackedArchives;
+import io.understudy.backup.repository.DirectoryRepository;
 import io.understudy.backup.run.JobKey;
 import io.understudy.backup.testing.LoopbackNode;
 import io.understudy.backup.testing.TestShare;
@@ -23,6 +25,7 @@ import io.understudy.core.view.ClusterBackupView.BackupRun;
 import io.understudy.core.view.ClusterBackupView.BackupRunKind;
 import io.understudy.core.view.ClusterBackupView.BackupRunState;
 import io.understudy.core.view.ClusterBackupView.BackupState;
+import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import io.understudy.node.access.StandbyContents;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
@@ -31,6 +34,13 @@ import io.understudy.storage.compare.ContentComparison;
 import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -46,11 +56,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ClusterBackupServiceTest {
 
@@ -291,6 +296,7 @@ class ClusterBackupServiceTest {
 
     @Test
     void onlyAScheduledBackupBecomesOverdue() throws Exception {
+        alpha.backups.changeSchedule(change("off", null, null, null), "ann");
         backUp(alpha);
         shared.now = shared.now.plus(Duration.ofDays(30));
         awaitFaults(alpha);
@@ -524,7 +530,16 @@ class ClusterBackupServiceTest {
                             return last != null && last.archive().equals(restored);
                         });
         renewSecret();
-        assertEquals(Set.of(origin, backUp(beta)), archives(store));
+        String onBeta = backUp(beta);
+        assertEquals(Set.of(origin, onBeta), archives(store));
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                alpha.backups
+                                        .status(Locale.ROOT)
+                                        .lastSuccess()
+                                        .archive()
+                                        .equals(onBeta));
         assertEquals(Set.of(origin, backUp(alpha)), archives(store));
     }
 
@@ -655,7 +670,7 @@ class ClusterBackupServiceTest {
             pass(Duration.ofDays(1));
         }
         String newest = Collections.max(archives(target));
-        String blocked = newest.replace("20260304", "20260305");
+        String blocked = newest.replace("20260304", "20260305").replace("_3-", "_4-");
         Files.createDirectories(target.resolve(blocked).resolve("in the way"));
         pass(Duration.ofDays(1));
         awaitState(alpha, BackupState.FAILED);
@@ -667,5 +682,74 @@ class ClusterBackupServiceTest {
                 "ann");
         pass(Duration.ofMinutes(1));
         assertEquals(Set.of(newest, blocked), archives(target));
+    }
+
+    @Test
+    void aNewClusterIsBackedUpToBothNodesFromItsFirstNight() throws Exception {
+        alpha.tick();
+        await().atMost(LIMIT).until(() -> alpha.backups.schedule().schedule().equals("02:30"));
+        pass(Duration.ofHours(2));
+        awaitState(alpha, BackupState.OK);
+        assertEquals(List.of(), alpha.backups.faults());
+        String name = alpha.backups.status(Locale.ROOT).lastSuccess().archive();
+        Path kept = beta.data.resolve("cluster-backups");
+        Passphrase shown =
+                Passphrase.of(Files.readString(alpha.data.resolve("backup-passphrase")).strip());
+        try (ArchiveReader reader =
+                new PackedArchives(new DirectoryRepository(kept), directory.resolve("work"))
+                        .open(Files.newInputStream(kept.resolve(name)), shown)) {
+            reader.verify();
+        }
+        assertThrows(
+                InvalidConfigurationException.class,
+                () ->
+                        alpha.backups.changeSchedule(
+                                change(null, directory + "/share", null, null), "ann"));
+        beta.backups.delete(name);
+        assertEquals(List.of(), alpha.backups.archives().archives());
+    }
+
+    @Test
+    void theLastArchiveWithoutDamagedPagesAndAHeldOneAreKept() throws Exception {
+        schedule(null, 1);
+        List<String> names = new ArrayList<>();
+        for (int night = 0; night < 5; night++) {
+            shared.damage = Optional.of("public.users").filter(any -> names.size() >= 2);
+            pass(Duration.ofDays(1));
+            names.add(0, alpha.backups.status(Locale.ROOT).lastSuccess().archive());
+            if (night == 0) {
+                alpha.backups.changeSchedule(
+                        new BackupScheduleChange(
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                new BackupStorage(
+                                        null, null, null, null, null, null, List.copyOf(names))),
+                        "ann");
+            }
+        }
+        assertEquals(
+                List.of(names.get(0), names.get(3), names.get(4)),
+                alpha.backups.archives().archives().stream().map(BackupArchive::name).toList());
+        assertTrue(
+                alpha.backups
+                        .faults()
+                        .toString()
+                        .matches(".*CLUSTER_BACKUP_INCOMPLETE.*public.users.*"),
+                alpha.backups.faults()::toString);
+    }
+
+    @Test
+    void aStoreThatDoesNotAnswerFailsTheBackup() throws Exception {
+        beta.close();
+        assertTrue(alpha.backups.create(PASSPHRASE, false, "ann").error().contains("nms/nms"));
     }
 }

@@ -48,6 +48,17 @@ import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.Sql;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -73,15 +84,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Incremental backups of two nodes through rclone, by a simulated clock. */
 @Tag("servers")
@@ -225,7 +227,7 @@ class OffSiteBackupTest {
             pair.sql(
                     "CREATE TABLE notes AS SELECT id, md5(id::text) AS note FROM generate_series(1, 50000) id");
             write("large", 20 * MIB);
-            schedule(1, true, new BackupStorage(null, null, 4, 4, 2, null));
+            schedule(1, true, new BackupStorage(null, null, 4, 4, 2, null, null));
             for (int day = 1; day <= 31; day++) {
                 pair.sql("UPDATE notes SET note = md5(note) WHERE id / 500 = " + day);
                 write("file-" + random.nextInt(8), random.nextInt(200_000));
@@ -340,7 +342,7 @@ class OffSiteBackupTest {
     @Test
     void withoutALocalCopyTheOtherNodeResumesAKilledUpload() throws Exception {
         write("large", 30 * MIB);
-        schedule(0, false, new BackupStorage(null, "24", null, null, null, null));
+        schedule(0, false, new BackupStorage(null, "24", null, null, null, null, null));
         assertEquals(7, alpha.backups.schedule().offSiteKeep());
         shared.now = shared.now.plus(Duration.ofHours(2));
         CompletableFuture<Void> running = CompletableFuture.runAsync(alpha::tick);
@@ -473,7 +475,7 @@ class OffSiteBackupTest {
                         null,
                         "off",
                         null,
-                        new BackupStorage(null, null, null, null, 3, null)),
+                        new BackupStorage(null, null, null, null, 3, null, null)),
                 "ann");
         shared.now = shared.now.plus(Duration.ofHours(2));
         alpha.tick();
@@ -488,7 +490,7 @@ class OffSiteBackupTest {
 
     @Test
     void theDirectoryKeepsTheMonthlyArchivesThatTheSitesExpiryDeletes() throws Exception {
-        BackupStorage storage = new BackupStorage(null, null, null, null, 3, 40);
+        BackupStorage storage = new BackupStorage(null, null, null, null, 3, 40, null);
         InvalidConfigurationException refused =
                 assertThrows(
                         InvalidConfigurationException.class, () -> schedule(0, false, storage));
@@ -515,7 +517,7 @@ class OffSiteBackupTest {
         RcloneRepository target =
                 resources.add(new RcloneRepository(remote, rclone, directory.resolve("scratch")));
         write("a", MIB);
-        schedule(1, false, new BackupStorage(null, null, null, null, null, 400));
+        schedule(1, false, new BackupStorage(null, null, null, null, null, 400, null));
         BackupArchive first = night(alpha);
         String pack =
                 target.index().packFiles().keySet().stream()
@@ -605,7 +607,7 @@ class OffSiteBackupTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 40})
     void aTargetThatCannotDeleteIsIncrementalOnlyIfItsExpiryIsKnown(int days) throws Exception {
-        schedule(1, false, new BackupStorage(null, null, null, null, null, days));
+        schedule(1, false, new BackupStorage(null, null, null, null, null, days, null));
         if (days == 0) {
             alpha.backups.changeSchedule(
                     new BackupScheduleChange(
@@ -617,5 +619,30 @@ class OffSiteBackupTest {
         write("a", MIB);
         assertEquals(days > 0, night(alpha).addedBytes() != null);
         assertTrue(files(vault, "").containsAll(before));
+    }
+
+    @Test
+    void anS3ServerThatFailsSingleRequestsDamagesNothing() throws Exception {
+        S3Bucket bucket = resources.add(new S3Bucket(directory.resolve("s3")));
+        remote = S3Bucket.REMOTE;
+        FlakyRelay relay = resources.add(new FlakyRelay(bucket.createWritable()));
+        rclone = relay.configuration();
+        write("a", MIB);
+        schedule(3, false, null);
+        relay.failEvery(7);
+        night(alpha);
+        write("b", MIB);
+        BackupArchive second = night(alpha);
+        RcloneRepository target =
+                resources.add(new RcloneRepository(remote, rclone, directory.resolve("scratch")));
+        for (int attempt = 0; attempt < 4; attempt++) {
+            try (ArchiveReader reader =
+                    new PackedArchives(target, directory.resolve("downloads"))
+                            .open(target.open(second.name()), PASSPHRASE)) {
+                reader.verify();
+            }
+        }
+        assertTrue(relay.failed() > 5, "only " + relay.failed() + " requests have failed");
+        assertFalse(alpha.events.contains("WARNING CLUSTER_BACKUP_DAMAGED"));
     }
 }

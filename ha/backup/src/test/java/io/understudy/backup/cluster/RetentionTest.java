@@ -1,12 +1,18 @@
 package io.understudy.backup.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.Bandwidth;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.core.time.Schedule;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -18,9 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class RetentionTest {
     private static final ZoneId ZONE = ZoneId.of("Asia/Seoul");
@@ -28,11 +31,15 @@ class RetentionTest {
     private final Set<ArchiveName> damaged = new HashSet<>();
     private final Retention retention =
             new Retention(
-                    1, new StorageOptions("auto", "off", 2, 3, 3, 0), Schedule.of("02:30"), ZONE);
+                    1,
+                    new StorageOptions("auto", "off", 2, 3, 3, 0, List.of()),
+                    Schedule.of("02:30"),
+                    ZONE);
 
     private Retention.Decision backUp(LocalDate day) {
         ArchiveName name =
-                new ArchiveName("site-", day.atTime(2, 30).atZone(ZONE).toInstant(), "alpha", true);
+                new ArchiveName(
+                        "site-", day.atTime(2, 30).atZone(ZONE).toInstant(), "alpha", 0, true);
         kept.add(name);
         Retention.Decision decision = retention.decide(kept, damaged, Optional.of(name));
         kept.removeAll(decision.expired());

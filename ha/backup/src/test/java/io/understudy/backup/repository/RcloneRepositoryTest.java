@@ -1,6 +1,5 @@
 package io.understudy.backup.repository;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,13 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpServer;
+
 import io.understudy.backup.archive.BackupException;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.ProgramSearch;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.restore.RestoredCopy;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -29,19 +39,13 @@ import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** With rclone, against an SFTP server on loopback. */
 @Tag("servers")
 @Tag("full")
 class RcloneRepositoryTest {
     private static final String ARCHIVE =
-            new ArchiveName("site-1a2b-", Instant.EPOCH, "alpha", true).toString();
+            new ArchiveName("site-1a2b-", Instant.EPOCH, "alpha", 0, true).toString();
     private static final String PASSWORD = "the-right-password";
     @TempDir Path directory;
     private Path served;

@@ -7,6 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Store;
 import io.understudy.text.Phrase;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -15,10 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RestorePointTest {
     private static final String PREFIX = "site-1a2b-";
@@ -37,7 +39,7 @@ class RestorePointTest {
     }
 
     private ArchiveName archive(int minute) {
-        ArchiveName name = new ArchiveName(PREFIX, minute(minute), "alpha", true);
+        ArchiveName name = new ArchiveName(PREFIX, minute(minute), "alpha", 0, true);
         files.put(name.toString(), 1L);
         return name;
     }
@@ -59,7 +61,9 @@ class RestorePointTest {
     }
 
     private RepositoryIndex index() {
-        return RepositoryIndex.of(files, name -> true);
+        Listing listing = new Listing(Instant.MAX);
+        files.forEach((name, bytes) -> listing.add(name, bytes, false));
+        return listing.index(false);
     }
 
     private RestorePoint at(int minute) throws BackupException {

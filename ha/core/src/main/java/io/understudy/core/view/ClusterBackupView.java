@@ -155,6 +155,7 @@ public record ClusterBackupView(
      *     months
      * @param offSiteExpiry the age in days at which the target deletes files by itself; 0 if it
      *     does not
+     * @param hold the archives that the retention never deletes
      */
     public record BackupStorage(
             String incremental,
@@ -162,7 +163,8 @@ public record ClusterBackupView(
             Integer keepDaily,
             Integer keepWeekly,
             Integer keepMonthly,
-            Integer offSiteExpiry) {}
+            Integer offSiteExpiry,
+            List<String> hold) {}
 
     /**
      * The archives of all nodes, newest first.

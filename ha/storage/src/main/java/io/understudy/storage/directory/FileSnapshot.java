@@ -29,7 +29,7 @@ final class FileSnapshot implements Closeable {
 
     private static final int MOST_PASSES = 20;
 
-    private final FileConnection connection;
+    private final KeepAlive connection;
     private final FileStore store;
     private final Path path;
     private final FileChannel copy;
@@ -39,9 +39,14 @@ final class FileSnapshot implements Closeable {
     /** Where a pass found the end, and whether what the previous pass had read is still there. */
     private record Pass(long end, boolean equal) {}
 
-    FileSnapshot(FileTree tree, FileConnection connection) throws IOException {
+    /** Is called before each pass. */
+    interface KeepAlive {
+        void keepAlive() throws IOException;
+    }
+
+    FileSnapshot(Path path, KeepAlive connection) throws IOException {
         this.connection = connection;
-        this.path = tree.resolve(tree.own(DirectoryState.STAGING) + "/snapshot");
+        this.path = path;
         this.store = Files.getFileStore(path.getParent());
         this.copy = FileChannel.open(path, CREATE, READ, WRITE, DELETE_ON_CLOSE, NOFOLLOW_LINKS);
     }

@@ -5,6 +5,7 @@ import io.understudy.storage.directory.ContentReader.ChunkConsumer;
 import io.understudy.storage.directory.ContentReader.Range;
 import io.understudy.storage.directory.FileConnection.Message;
 import io.understudy.storage.directory.FileEntry.Type;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -197,7 +198,7 @@ final class FileTransfer implements Closeable {
         return valid ? Optional.of(sent) : Optional.empty();
     }
 
-    private static long limit(FileEntry busy) {
+    static long limit(FileEntry busy) {
         return busy.attributes().size() + MOST_GROWTH;
     }
 
@@ -230,7 +231,10 @@ final class FileTransfer implements Closeable {
 
     private FileSnapshot snapshot() throws IOException {
         if (snapshot == null) {
-            snapshot = new FileSnapshot(tree, connection);
+            snapshot =
+                    new FileSnapshot(
+                            tree.resolve(tree.own(DirectoryState.STAGING) + "/snapshot"),
+                            connection::keepAlive);
         }
         return snapshot;
     }

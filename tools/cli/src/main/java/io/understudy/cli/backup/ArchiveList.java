@@ -1,6 +1,12 @@
 package io.understudy.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
+import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.pack.ArchiveSize;
+import io.understudy.backup.pack.Inventory;
+import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.Repository;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
@@ -9,6 +15,13 @@ import io.understudy.cli.show.Bytes;
 import io.understudy.cli.text.Columns;
 import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
+import io.understudy.os.io.ResourceStack;
+import io.understudy.text.Phrase;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 
 /** Shows the state of cluster backups, and the archives on the nodes and off site. */
 public record ArchiveList(Console console) {
@@ -20,6 +33,64 @@ public record ArchiveList(Console console) {
         JsonNode answer = client.get(ClusterBackupCommands.PATH + "/archives");
         node.tell(console, answer, () -> print(client, client.as(answer, BackupArchives.class)));
         return ExitCode.DONE;
+    }
+
+    /** Lists a directory or an off-site target, without a node and without the passphrase. */
+    public int show(String source, Path rcloneConfig) {
+        try (ResourceStack resources = new ResourceStack()) {
+            Repository repository =
+                    ArchiveOptions.repository(console, source, rcloneConfig, resources);
+            List<String> clusters =
+                    repository.index().newest().stream()
+                            .map(ArchiveName::prefix)
+                            .distinct()
+                            .toList();
+            if (clusters.isEmpty()) {
+                throw new BackupException(
+                        Phrase.of("backup.none-there"), Phrase.of("backup.fix-and-repeat"));
+            }
+            for (String prefix : clusters) {
+                print(Inventory.EMPTY.refreshed(repository, prefix));
+            }
+        } catch (IOException e) {
+            throw ClusterBackupCommands.failure(console, source, e);
+        }
+        console.out().flush();
+        return ExitCode.DONE;
+    }
+
+    private void print(Inventory inventory) {
+        for (ArchiveName one : inventory.index().newest()) {
+            long bytes =
+                    inventory.index().archives().get(one)
+                            + inventory.size(one).map(ArchiveSize::totalBytes).orElse(0L);
+            String remark = "";
+            if (inventory.index().unconfirmed().contains(one)) {
+                remark = "  " + console.messages().text("archive.unconfirmed");
+            } else if (inventory.damaged().containsKey(one)) {
+                remark =
+                        "  "
+                                + console.messages()
+                                        .text(
+                                                "archive.damaged",
+                                                Columns.printable(inventory.damaged().get(one)));
+            } else if (inventory.archivedAway().containsKey(one)) {
+                remark =
+                        "  "
+                                + console.messages()
+                                        .text(
+                                                "archive.away",
+                                                Columns.printable(
+                                                        inventory.archivedAway().get(one)));
+            }
+            console.out()
+                    .println(
+                            one.created().truncatedTo(ChronoUnit.SECONDS)
+                                    + Columns.right(Bytes.show(bytes), SIZE_WIDTH)
+                                    + "  "
+                                    + Columns.printable(one.toString())
+                                    + remark);
+        }
     }
 
     private void print(NodeClient client, BackupArchives found) {

@@ -1,16 +1,17 @@
 package io.understudy.cli.backup;
 
-import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.pack.PackedArchives;
+import io.understudy.backup.pack.Scrub;
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.DirectoryRepository;
 import io.understudy.backup.repository.RcloneRepository;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
 import io.understudy.backup.repository.RestorePoint;
+import io.understudy.backup.restore.RestoreSource;
 import io.understudy.backup.restore.SavedLog;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
@@ -21,9 +22,15 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
+
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -33,8 +40,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * An archive that is read: a file, or the one that suits in a directory or at an off-site target.
@@ -68,11 +73,14 @@ final class ArchiveOptions implements AutoCloseable {
     private Path passphraseFile;
 
     private final ResourceStack resources = new ResourceStack();
-    private Optional<SavedLog> logs = Optional.empty();
+    private Optional<RestoreSource> opened = Optional.empty();
+    private boolean isFile;
+    private int printed;
 
     /** Names the archive, once it is open. */
     String shown() {
-        return logs.map(log -> log.point().archive().toString())
+        return opened.filter(any -> !isFile)
+                .map(one -> one.archive().toString())
                 .orElseGet(() -> isRemote() ? source : file().toString());
     }
 
@@ -87,7 +95,7 @@ final class ArchiveOptions implements AutoCloseable {
     /**
      * @param wanted the databases whose log decides which archive suits
      */
-    ArchiveReader open(Console console, Predicate<Store> wanted) throws IOException {
+    RestoreSource open(Console console, Predicate<Store> wanted) throws IOException {
         return open(console, wanted, false);
     }
 
@@ -95,57 +103,153 @@ final class ArchiveOptions implements AutoCloseable {
      * @param onlyFiles whether nothing that is wanted has a log, so that a time only chooses the
      *     archive
      */
-    ArchiveReader open(Console console, Predicate<Store> wanted, boolean onlyFiles)
+    RestoreSource open(Console console, Predicate<Store> wanted, boolean onlyFiles)
             throws IOException {
         Passphrase passphrase = ClusterBackupCommands.passphrase(console, passphraseFile);
         boolean single = !isRemote() && !Files.isDirectory(file());
-        if (single && time == null) {
-            return new PackedArchives(new DirectoryRepository(file().getParent()), scratch())
-                    .open(Files.newInputStream(file()), passphrase);
+        isFile = single && time == null;
+        if (isFile) {
+            return openFile(passphrase);
         }
         Optional<Instant> until = ClusterBackupCommands.time(console, time);
         Repository repository =
                 isRemote()
-                        ? remote(console)
+                        ? remote(console, source, rcloneConfig, resources)
                         : new DirectoryRepository(single ? file().getParent() : file());
         String chosen = single ? file().getFileName().toString() : name;
-        RepositoryIndex index = repository.index();
+        RepositoryIndex index = repository.index(until.orElse(Instant.MAX));
         RepositoryIndex own = index.only(cluster(console, index, chosen));
         Predicate<ArchiveName> allowed =
                 archive ->
                         chosen == null
                                 || chosen.equals(archive.prefix())
                                 || chosen.equals(archive.toString());
-        RestorePoint point =
-                onlyFiles && until.isPresent()
-                        ? RestorePoint.archivedBy(own, allowed, until.get())
-                        : RestorePoint.choose(own, allowed, wanted, until);
-        // A named archive that no log continues is restored as it is.
-        boolean asArchived = point.archive().toString().equals(chosen) && point.logs().isEmpty();
-        if (!acceptLoss && !asArchived) {
-            point.requireNoGap(
-                    index.only(point.archive().prefix()),
-                    wanted,
-                    Phrase.of("backup.gap-accept-loss"));
+        RepositoryIndex offered = own.filter(allowed, piece -> true);
+        PackedArchives packed =
+                new PackedArchives(
+                        repository,
+                        scratch(resources),
+                        bytes -> {},
+                        pack -> mark(console, repository, pack));
+        RestoreSource found =
+                resources.add(
+                        new RestoreSource(
+                                new RestoreSource.Archives(
+                                        repository,
+                                        offered,
+                                        until,
+                                        passphrase,
+                                        archive ->
+                                                packed.open(
+                                                        repository.open(archive.toString()),
+                                                        passphrase)),
+                                among ->
+                                        until.isEmpty()
+                                                ? RestorePoint.choose(
+                                                        offered, among, any -> false, until)
+                                                : onlyFiles
+                                                        ? RestorePoint.archivedBy(
+                                                                offered, among, until.get())
+                                                        : RestorePoint.choose(
+                                                                offered, among, wanted, until)));
+        for (Store store : found.manifest().databases()) {
+            RestorePoint point = found.pointOf(store);
+            // A named archive that no log continues is restored as it is.
+            boolean asArchived =
+                    point.archive().toString().equals(chosen) && point.logs().isEmpty();
+            if (wanted.test(store) && !acceptLoss && !asArchived) {
+                point.requireNoGap(own, store::equals, Phrase.of("backup.gap-accept-loss"));
+            }
         }
-        logs = Optional.of(new SavedLog(repository, point, passphrase));
-        return new PackedArchives(repository, scratch())
-                .open(repository.open(point.archive().toString()), passphrase);
+        if (found.archive()
+                .created()
+                .isAfter(Clock.systemUTC().instant().plus(Duration.ofDays(1)))) {
+            console.say("archive.in-future", found.archive());
+        }
+        opened = Optional.of(found);
+        return found;
     }
 
-    private Repository remote(Console console) throws IOException {
+    /** The file may have any name, and is restored without log. */
+    private RestoreSource openFile(Passphrase passphrase) throws IOException {
+        Repository beside = new DirectoryRepository(file().getParent());
+        PackedArchives packed = new PackedArchives(beside, scratch(resources));
+        ArchiveName name =
+                ArchiveName.parse(file().getFileName().toString())
+                        .orElse(
+                                new ArchiveName(
+                                        file().getFileName() + "-",
+                                        Instant.EPOCH,
+                                        "file",
+                                        0,
+                                        false));
+        RepositoryIndex index = RepositoryIndex.of(Map.of(name, 0L), List.of());
+        opened =
+                Optional.of(
+                        resources.add(
+                                new RestoreSource(
+                                        new RestoreSource.Archives(
+                                                beside,
+                                                index,
+                                                Optional.empty(),
+                                                passphrase,
+                                                any ->
+                                                        packed.open(
+                                                                Files.newInputStream(file()),
+                                                                passphrase)),
+                                        among ->
+                                                RestorePoint.choose(
+                                                        index,
+                                                        among,
+                                                        any -> false,
+                                                        Optional.empty()))));
+        return opened.get();
+    }
+
+    /**
+     * The nodes see the marker, and repair the repository. A restore may have no right to write.
+     */
+    private void mark(Console console, Repository repository, String pack) {
+        try {
+            new Scrub(
+                            repository,
+                            pack.substring(0, pack.indexOf(RepositoryIndex.PACKS + "/")),
+                            scratch(resources),
+                            bytes -> {})
+                    .mark(pack);
+        } catch (IOException e) {
+            console.say(
+                    "archive.not-marked",
+                    pack,
+                    BackupException.of(e).phrase().in(console.messages().locale()));
+        }
+    }
+
+    /** Opens a directory or an off-site target. */
+    static Repository repository(
+            Console console, String source, Path rcloneConfig, ResourceStack resources)
+            throws IOException {
+        return REMOTE.matcher(source).matches() && !Files.exists(Path.of(source))
+                ? remote(console, source, rcloneConfig, resources)
+                : new DirectoryRepository(Path.of(source).toRealPath());
+    }
+
+    private static Repository remote(
+            Console console, String source, Path rcloneConfig, ResourceStack resources)
+            throws IOException {
         if (!ConfigSyntax.isRcloneRemote(source)) {
             throw new BackupException(
                     Phrase.of("backup.not-a-remote"), Phrase.of("backup.write-remote"));
         }
         String configuration = ClusterBackupCommands.rcloneConfig(console, rcloneConfig);
 
-        RcloneRepository repository = new RcloneRepository(source, configuration, scratch());
+        RcloneRepository repository =
+                new RcloneRepository(source, configuration, scratch(resources));
         resources.add(repository);
         return repository;
     }
 
-    private Path scratch() throws IOException {
+    private static Path scratch(ResourceStack resources) throws IOException {
         Path directory = Files.createTempDirectory(Path.of("/var/tmp"), "understudy-download-");
         AutoCloseable remove = resources.add(() -> DurableFile.removeTree(directory));
         // "backup open" ends by Ctrl-C.
@@ -187,21 +291,49 @@ final class ArchiveOptions implements AutoCloseable {
 
     /** Returns the log that follows the open archive. */
     Optional<SavedLog> logs() {
-        return logs;
+        return opened.map(RestoreSource::logs);
     }
 
     /** Says whose data each store gets, where that may not be the archive's time. */
     void describe(Console console, List<Store> stores) {
-        logs.ifPresent(
-                log ->
-                        stores.forEach(
-                                store ->
-                                        console.say(
-                                                log.point().logs().containsKey(store)
-                                                        ? "archive.to-time"
-                                                        : "archive.as-archived",
-                                                store,
-                                                log.point().timeOf(store))));
+        for (Store store : isFile ? List.<Store>of() : stores) {
+            RestorePoint point = opened.orElseThrow().pointOf(store);
+            console.say(
+                    point.logs().containsKey(store) ? "archive.to-time" : "archive.as-archived",
+                    store,
+                    point.timeOf(store));
+        }
+    }
+
+    /** Lists what has not been restored as it was. */
+    void printLosses(Console console) {
+        List<Phrase> losses = opened.orElseThrow().losses();
+        losses.stream()
+                .skip(printed)
+                .forEach(
+                        loss ->
+                                console.out()
+                                        .println(
+                                                Columns.printable(
+                                                        loss.in(console.messages().locale()))));
+        printed = losses.size();
+        console.out().flush();
+    }
+
+    /** Lists the rest, and throws if there was anything. */
+    void requireComplete(Console console) {
+        printLosses(console);
+        if (!opened.orElseThrow().losses().isEmpty()) {
+            throw console.failure(ExitCode.FAILED, "archive.incomplete");
+        }
+    }
+
+    /** Throws if anything has not been read as it was, unless that is accepted. */
+    void requireCompleteOrAccepted(Console console) {
+        printLosses(console);
+        if (printed > 0 && !acceptLoss) {
+            throw console.failure(ExitCode.FAILED, "archive.not-replaced");
+        }
     }
 
     Failure failure(Console console, IOException cause) {

@@ -4,6 +4,7 @@ import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.RestorePlan;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.restore.RestoreSource;
 import io.understudy.backup.restore.RestoredDatabase;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
@@ -16,8 +17,14 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.replica.DatabasePlace;
+import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.text.Phrase;
+
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.BindException;
@@ -28,10 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Base of the commands that open one store of an archive, and leave the live one alone. */
 abstract class DatabaseCommand implements Callable<Integer> {
@@ -61,7 +66,7 @@ abstract class DatabaseCommand implements Callable<Integer> {
     }
 
     /** Does the command's work on a store of the open archive. */
-    abstract void use(ArchiveReader reader, RestorePlan plan, Store store)
+    abstract void use(RestoreSource reader, RestorePlan plan, Store store)
             throws IOException, InterruptedException;
 
     /** Works with a database while its server runs. */
@@ -72,10 +77,11 @@ abstract class DatabaseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (ArchiveOptions source = archive;
-                ArchiveReader reader = source.open(console, this::isMeant, namesFiles())) {
+                RestoreSource reader = source.open(console, this::isMeant, namesFiles())) {
             Store store = choose(reader.manifest().databases());
             archive.describe(console, List.of(store));
             use(reader, new RestorePlan(reader.manifest(), List.of(), Map.of()), store);
+            source.requireComplete(console);
         } catch (IOException e) {
             throw archive.failure(console, e);
         }
@@ -110,7 +116,7 @@ abstract class DatabaseCommand implements Callable<Integer> {
      *
      * @param port 0 for a free one
      */
-    void serve(ArchiveReader reader, RestorePlan plan, Store store, int port, Session session)
+    void serve(RestoreSource reader, RestorePlan plan, Store store, int port, Session session)
             throws IOException, InterruptedException {
         ClusterBackupCommands.requireSameMajor(plan.manifest());
         DatabaseConfiguration configured =
@@ -143,28 +149,32 @@ abstract class DatabaseCommand implements Callable<Integer> {
                             NodeName.of(plan.hosts().get(0).name()),
                             root,
                             purpose -> UUID.randomUUID().toString());
-            RestoredDatabase database =
-                    new RestoredDatabase(
-                            place,
-                            ClusterBackupCommands.restoreOptions(
-                                    console,
-                                    plan.manifest(),
-                                    own.map(Path::toString),
-                                    root.resolve("cache")),
-                            archive.logs());
-            resources.add(database);
+            RestoreOptions options =
+                    ClusterBackupCommands.restoreOptions(
+                            console,
+                            plan.manifest(),
+                            own.map(Path::toString),
+                            root.resolve("cache"));
+            AtomicReference<RestoredDatabase> unpacked = new AtomicReference<>();
             reader.readOnly(
                     store,
                     new ArchiveReader.Visitor() {
                         @Override
                         public void store(Store found, InputStream content) throws IOException {
-                            database.unpack(content);
+                            unpacked.set(
+                                    resources
+                                            .add(
+                                                    new RestoredDatabase(
+                                                            place, options, archive.logs()))
+                                            .unpack(content));
                         }
                     });
+            RestoredDatabase database = unpacked.get();
             database.recover();
             if (!database.emptyTables().isEmpty()) {
                 console.say("archive.unlogged", store, UncopiedTables.list(database.emptyTables()));
             }
+            archive.printLosses(console);
             session.with(database, database.open(port));
         } finally {
             remove.run();

@@ -3,6 +3,7 @@ package io.understudy.cli.backup;
 import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.RestorePlan;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.restore.RestoreSource;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.database.DatabaseDumper;
@@ -12,6 +13,10 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.storage.directory.RestoredDirectory;
 import io.understudy.storage.postgresql.tools.DatabaseLogin;
 import io.understudy.storage.postgresql.tools.DumpFormat;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,8 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** {@code understudy backup export}: dumps one database, directory or file of an archive. */
 @Command(name = "export")
@@ -41,7 +44,7 @@ public final class ExportDatabaseCommand extends DatabaseCommand {
     }
 
     @Override
-    void use(ArchiveReader reader, RestorePlan plan, Store store)
+    void use(RestoreSource reader, RestorePlan plan, Store store)
             throws IOException, InterruptedException {
         InstanceConfiguration instance = plan.instanceOf(store);
         Optional<DatabaseConfiguration> replicated = store.asReplicated(instance);

@@ -1,11 +1,11 @@
 package io.understudy.cli.backup;
 
-import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.NodeRestore;
 import io.understudy.backup.archive.RestorePlan;
 import io.understudy.backup.archive.RestoreRecord;
 import io.understudy.backup.restore.HostRestore;
+import io.understudy.backup.restore.RestoreSource;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.node.DataDirectory;
@@ -15,6 +15,11 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.os.files.DurableFile;
 import io.understudy.text.ShellWord;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code understudy backup restore-cluster}: rebuilds the first node, and lets the others join. */
 @Command(name = "restore")
@@ -68,18 +70,19 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (ArchiveOptions source = archive;
-                ArchiveReader reader = source.open(console, any -> true)) {
+                RestoreSource reader = source.open(console, any -> true)) {
             ClusterBackupCommands.requireSameMajor(reader.manifest());
             if (!completeJoinedNode(reader)) {
                 restore(reader);
             }
+            source.requireComplete(console);
         } catch (IOException e) {
             throw archive.failure(console, e);
         }
         return ExitCode.DONE;
     }
 
-    private void restore(ArchiveReader reader) throws IOException, InterruptedException {
+    private void restore(RestoreSource reader) throws IOException, InterruptedException {
         RestorePlan plan = new RestorePlan(reader.manifest(), map, settings);
         RestoreChecks checks = new RestoreChecks(console, plan);
         BackupManifest.Host host = checks.chooseNode(Optional.ofNullable(node));
@@ -113,7 +116,11 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         }
         stores.loadDumps(target.data());
         console.say("archive.restored", host.name(), target.nodeFile(), target.data());
+        archive.printLosses(console);
         checks.printAdvice();
+        if (Files.exists(target.data().resolve(BackupManifest.COMPARED))) {
+            console.say("archive.compared", target.data().resolve(BackupManifest.COMPARED));
+        }
         if (demo) {
             console.say("archive.demo", ShellWord.of(target.nodeFile().getParent()));
         } else {
@@ -162,7 +169,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     }
 
     /** Restores the databases that only this node holds, if it has joined a restored cluster. */
-    private boolean completeJoinedNode(ArchiveReader reader) throws IOException {
+    private boolean completeJoinedNode(RestoreSource reader) throws IOException {
         Path nodeFile =
                 directory == null
                         ? Path.of(reader.manifest().hosts().get(0).nodeFile())
@@ -194,6 +201,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             stores.loadDumps(setup.data());
         }
         console.say("archive.restored", setup.node().name(), setup.file(), setup.data());
+        archive.printLosses(console);
         new RestoredHost(console, setup.file()).start(!noStart);
         return true;
     }

@@ -1,13 +1,15 @@
 package io.understudy.cli.backup;
 
-import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.RestorePlan;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.restore.RestoreSource;
 import io.understudy.cli.Console;
-import java.io.IOException;
-import java.time.Duration;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.time.Duration;
 
 /** {@code understudy backup open}: serves one database until Ctrl-C. */
 @Command(name = "restore-database")
@@ -21,7 +23,7 @@ public final class RestoreDatabaseCommand extends DatabaseCommand {
     }
 
     @Override
-    void use(ArchiveReader reader, RestorePlan plan, Store store)
+    void use(RestoreSource reader, RestorePlan plan, Store store)
             throws IOException, InterruptedException {
         serve(
                 reader,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.Store;
+import io.understudy.backup.restore.RestoreSource;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.act.OperatorConsent;
@@ -61,7 +62,7 @@ public final class RestoreFilesCommand extends RemoteCommand {
         NodeClient client = node.client(console);
         Map<Store, RestoredDirectory> directories = new LinkedHashMap<>();
         try (ArchiveOptions source = archive;
-                ArchiveReader reader = source.open(console, this::isMeant, true);
+                RestoreSource reader = source.open(console, this::isMeant, true);
                 ResourceStack unpacked = new ResourceStack()) {
             List<Store> stores =
                     reader.manifest().databases().stream().filter(this::isMeant).toList();
@@ -71,23 +72,25 @@ public final class RestoreFilesCommand extends RemoteCommand {
             requireActiveHere(client, stores);
             archive.describe(console, stores);
             new OperatorConsent(console).require(yes, "archive.restore-files");
-            stores.forEach(
-                    store ->
-                            directories.put(
-                                    store,
-                                    unpacked.add(
-                                            new RestoredDirectory(
-                                                    pathOf(store), Clock.systemUTC()))));
-            reader.read(
-                    new ArchiveReader.Visitor() {
-                        @Override
-                        public void store(Store found, InputStream content) throws IOException {
-                            if (directories.containsKey(found)) {
+            for (Store store : stores) {
+                reader.readOnly(
+                        store,
+                        new ArchiveReader.Visitor() {
+                            @Override
+                            public void store(Store found, InputStream content) throws IOException {
+                                directories.put(
+                                        found,
+                                        unpacked.add(
+                                                new RestoredDirectory(
+                                                        pathOf(found), Clock.systemUTC())));
                                 directories.get(found).unpack(content);
                             }
-                        }
-                    });
+                        });
+            }
+            // The application's files are not replaced by fewer, unless the operator wants that.
+            source.requireCompleteOrAccepted(console);
             exchange(client, directories);
+            source.requireComplete(console);
         } catch (IOException e) {
             throw archive.failure(console, e);
         }

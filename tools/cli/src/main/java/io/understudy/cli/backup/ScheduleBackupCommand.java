@@ -1,20 +1,23 @@
 package io.understudy.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupStorage;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code understudy backup schedule}: shows or changes the schedule. */
 @Command(name = "schedule")
@@ -97,6 +100,9 @@ public final class ScheduleBackupCommand extends RemoteCommand {
             descriptionKey = "archive.option.off-site-expiry")
     private Integer offSiteExpiry;
 
+    @Option(names = "--hold", paramLabel = "ARCHIVE", descriptionKey = "archive.option.hold")
+    private List<String> hold;
+
     public ScheduleBackupCommand(Console console) {
         super(console);
     }
@@ -120,6 +126,7 @@ public final class ScheduleBackupCommand extends RemoteCommand {
         storage.put("keepWeekly", keepWeekly);
         storage.put("keepMonthly", keepMonthly);
         storage.put("offSiteExpiry", offSiteExpiry);
+        storage.put("hold", List.of("none").equals(hold) ? List.of() : hold);
         storage.values().removeIf(Objects::isNull);
         change.put("storage", storage.isEmpty() ? null : storage);
         if (rcloneConfig != null || (offSite != null && !offSite.equals("off"))) {
@@ -163,6 +170,8 @@ public final class ScheduleBackupCommand extends RemoteCommand {
                     storage.keepWeekly(),
                     storage.keepMonthly(),
                     storage.offSiteExpiry());
+            Objects.requireNonNullElse(storage.hold(), List.<String>of())
+                    .forEach(name -> console.say("archive.held", name));
         }
     }
 }

@@ -1,13 +1,15 @@
 package io.understudy.cli.backup;
 
-import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.RestorePlan;
+import io.understudy.backup.restore.RestoreSource;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-import java.io.IOException;
-import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
 
 /** {@code understudy backup verify}: reads a whole archive and its log, without a node. */
 @Command(name = "verify")
@@ -24,14 +26,14 @@ public final class VerifyBackupCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ArchiveOptions source = archive;
-                ArchiveReader reader = source.open(console, any -> true)) {
+                RestoreSource reader = source.open(console, any -> true)) {
             reader.verify();
-            if (source.logs().isPresent()) {
-                source.logs().get().verify();
-            }
+            source.requireComplete(console);
             RestorePlan.check(reader.manifest());
             ClusterBackupCommands.describe(console, reader.manifest());
-            boolean complete = reader.manifest().warnings().isEmpty();
+            boolean complete =
+                    reader.manifest().warnings().stream()
+                            .noneMatch(warning -> warning.key().startsWith("backup.without-"));
             console.say(
                     complete ? "archive.verified" : "archive.verified-partial", archive.shown());
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.understudy.cli.copy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.backup.ArchiveList;
@@ -9,10 +10,14 @@ import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.cli.remote.RestPath;
 import io.understudy.core.view.CopySetView;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 
 /** {@code understudy backup list}: the cluster's archives, or the sets of an instance. */
 @Command(name = "list")
@@ -21,8 +26,8 @@ public final class SetsCommand extends RemoteCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
-            paramLabel = "INSTANCE",
-            descriptionKey = "backup.instance")
+            paramLabel = "INSTANCE|SOURCE",
+            descriptionKey = "backup.list.what")
     private String instance;
 
     @Parameters(
@@ -32,6 +37,12 @@ public final class SetsCommand extends RemoteCommand {
             descriptionKey = "backup.list.database")
     private String database;
 
+    @Option(
+            names = "--rclone-config",
+            paramLabel = "FILE",
+            descriptionKey = "archive.option.rclone")
+    private Path rcloneConfig;
+
     public SetsCommand(Console console) {
         super(console);
     }
@@ -40,6 +51,8 @@ public final class SetsCommand extends RemoteCommand {
     public Integer call() {
         if (instance == null) {
             return new ArchiveList(console).show(node);
+        } else if (instance.matches(".*[/:].*|\\.")) {
+            return new ArchiveList(console).show(instance, rcloneConfig);
         }
         NodeClient client = node.client(console);
         ArrayNode chosen = NodeClient.JSON.createArrayNode();

@@ -1,5 +1,6 @@
 package io.understudy.cli.setup;
 
+import io.understudy.backup.api.ClusterBackups;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -7,6 +8,7 @@ import io.understudy.cli.hostname.OwnName;
 import io.understudy.cli.node.Distribution;
 import io.understudy.cli.remote.NodeSetup;
 import io.understudy.cli.setup.Interview.Question;
+import io.understudy.cluster.document.SavedFile;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.address.IpAddress;
@@ -14,6 +16,11 @@ import io.understudy.core.config.node.NodeConfiguration;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -22,9 +29,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code understudy setup}: makes this host the first member, and lets the others join. */
 @Command(name = "setup")
@@ -137,10 +141,21 @@ public final class SetupCommand implements Callable<Integer> {
         if (started && !FirstLink.show(console, setup, "")) {
             console.say("setup.no-link", "understudy access users link");
         }
+        if (started) {
+            showBackupPassphrase(setup.data().resolve(ClusterBackups.PASSPHRASE_FILE));
+        }
         if (started && protection.uses(Arbiter.GATEWAY)) {
             protection.awaitArmed(setup);
         }
         return ExitCode.DONE;
+    }
+
+    private void showBackupPassphrase(Path file) {
+        try {
+            console.say("setup.backups", SavedFile.password(file), file);
+        } catch (IOException notWrittenYet) {
+            console.say("setup.backups-later", file);
+        }
     }
 
     /** Tests the gateway, and asks for another arbiter until one passes. */

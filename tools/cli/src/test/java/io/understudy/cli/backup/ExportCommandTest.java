@@ -19,6 +19,11 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.node.NodeName;
 import io.understudy.storage.directory.DirectoryBackup;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -29,9 +34,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Exports one file from a directory of two nightly archives. */
 class ExportCommandTest {
@@ -81,6 +83,7 @@ class ExportCommandTest {
                                         "/none/secret",
                                         "/none/data",
                                         List.of(),
+                                        List.of(),
                                         List.of())),
                         Map.of(
                                 "configuration",
@@ -99,7 +102,7 @@ class ExportCommandTest {
                         directory,
                         new DirectoryConfiguration(site.toString(), Duration.ZERO, List.of()),
                         Clock.systemUTC());
-        ArchiveName name = new ArchiveName("campus-1a2b-", time, "alpha", true);
+        ArchiveName name = new ArchiveName("campus-1a2b-", time, "alpha", 0, true);
         try (OutputStream out = Files.newOutputStream(archives.resolve(name.toString()))) {
             ArchiveWriter.write(
                     out,

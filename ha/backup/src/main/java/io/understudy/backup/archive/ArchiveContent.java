@@ -1,0 +1,15 @@
+package io.understudy.backup.archive;
+
+import java.io.Closeable;
+import java.io.IOException;
+
+/** What a restore reads, once. */
+public interface ArchiveContent extends Closeable {
+    BackupManifest manifest();
+
+    /** Hands the stores and the logs to a visitor. */
+    void read(ArchiveReader.Visitor visitor) throws IOException;
+
+    /** Hands one store to a visitor. */
+    void readOnly(Store store, ArchiveReader.Visitor visitor) throws IOException;
+}
