@@ -205,6 +205,7 @@ public record Layout(
         lines.add("cluster.port=" + CLUSTER);
         lines.add("cluster.secret-file=secret");
         lines.add("http.port=" + HTTP);
+        lines.add("http.plain=token");
         if (virtual.isPresent()) {
             // It is on all addresses of a host, which members on loopback addresses share.
             lines.add("https.port=" + HTTPS);

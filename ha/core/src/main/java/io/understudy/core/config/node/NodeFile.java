@@ -10,6 +10,7 @@ import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -59,7 +60,7 @@ public final class NodeFile {
         or("cluster.secret-file", "secret", n -> n.secretFile());
         or("http.port", "8080", n -> String.valueOf(n.httpPort()));
         or(HTTPS, "", n -> n.httpsPort() == 0 ? "" : String.valueOf(n.httpsPort()));
-        or(PLAIN, "token", n -> ConfigSyntax.of(n.plainHttp()));
+        or(PLAIN, "", n -> ConfigSyntax.of(n.plainHttp()));
         or(ProxySettings.PUBLIC_URL, "", n -> n.proxy().publicUrl().orElse(""));
         or(ProxySettings.TRUSTED_PROXIES, "", n -> n.proxy().writtenProxies());
         or("data.directory", "/var/lib/understudy", n -> n.dataDirectory());
@@ -226,6 +227,7 @@ public final class NodeFile {
         }
         int clusterPort = port("cluster.port", Phrase.of("write-cluster-port", 65533), 65533);
         int httpPort = port("http.port", WRITE_PORT, HIGHEST);
+        addHttpsDefaults();
         int httpsPort = value(HTTPS).isEmpty() ? 0 : port(HTTPS, WRITE_PORT, HIGHEST);
         checkPorts(clusterPort, httpPort, httpsPort);
         Optional<PlainHttp> plain =
@@ -302,6 +304,22 @@ public final class NodeFile {
         }
         report(key, Phrase.of("comment-behind"), Phrase.of("write-comment"));
         return comment.group(1);
+    }
+
+    /**
+     * The token runs commands as root, so other hosts send it over HTTPS unless the file says
+     * otherwise.
+     */
+    private void addHttpsDefaults() {
+        boolean exposed =
+                !value("node.role").equalsIgnoreCase("witness")
+                        && !value("node.address").matches("127\\..*|::1");
+        if (value(PLAIN).isEmpty()) {
+            given.put(PLAIN, exposed ? "loopback" : "token");
+        }
+        if (exposed && value(HTTPS).isEmpty() && value(PLAIN).equalsIgnoreCase("loopback")) {
+            given.put(HTTPS, value("http.port").equals("8443") ? "9443" : "8443");
+        }
     }
 
     private String value(String key) {

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.casting.Arbiter;
 import io.understudy.core.config.parse.Checked;
 import io.understudy.core.config.parse.Problem;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 class NodeFileTest {
 
@@ -36,7 +38,8 @@ class NodeFileTest {
         assertEquals(22002, node.peerPort());
         assertEquals(22003, node.guardPort());
         assertEquals(8080, node.httpPort());
-        assertEquals(0, node.httpsPort(), "HTTPS is there for those who ask for it");
+        assertEquals(8443, node.httpsPort());
+        assertEquals(NodeConfiguration.PlainHttp.LOOPBACK, node.plainHttp());
         assertEquals("secret", node.secretFile());
         assertEquals("/var/lib/understudy", node.dataDirectory());
         assertEquals(90, node.eventDays());
@@ -90,7 +93,6 @@ class NodeFileTest {
                 "http.port;70000;http.port",
                 "http.plain;never;http.plain",
                 "node.on-shutdown;handover;node.on-shutdown",
-                "http.plain;loopback;http.plain",
                 "data.directory;' ';data.directory",
                 "events.keep-days;0;events.keep-days",
                 "events.keep-days;3651;events.keep-days",
@@ -305,11 +307,11 @@ class NodeFileTest {
     }
 
     @Test
-    void httpsHasAPortOnlyWhereTheFileNamesOne() {
+    void httpsAvoidsTheHttpPortAndIsOffIfPlainHttpIsChosen() {
         Map<String, String> file = good();
         file.put("http.port", "8443");
-        assertEquals(0, NodeFile.read(file).orThrow().httpsPort());
-        file.put("https.port", "9443");
         assertEquals(9443, NodeFile.read(file).orThrow().httpsPort());
+        file.put("http.plain", "token");
+        assertEquals(0, NodeFile.read(file).orThrow().httpsPort());
     }
 }
