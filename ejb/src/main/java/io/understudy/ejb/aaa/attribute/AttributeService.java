@@ -7,6 +7,7 @@ import io.understudy.ejb.aaa.RadiusConfiguration;
 import io.understudy.ejb.aaa.Updated;
 import io.understudy.ejb.aaa.attribute.AttributeLists.StoredAttribute;
 import io.understudy.ejb.aaa.devicegroup.DeviceGroupRepository;
+import io.understudy.ejb.aaa.group.UserGroup;
 import io.understudy.ejb.aaa.rule.AttributeRule;
 import io.understudy.ejb.aaa.rule.RadiusFields;
 import io.understudy.ejb.aaa.rule.RuleEntity;
@@ -18,9 +19,11 @@ import io.understudy.ejb.management.ReadOnly;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
+
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
+
 import java.util.List;
 
 /** Reads and replaces all check and reply attributes of a user or group. */
@@ -51,6 +54,11 @@ public class AttributeService {
         RuleSupport support = support();
         AttributeLists before = view(owner, stored, support);
         Versions.check(request.version(), before.version(), stored);
+        boolean isNewGroup =
+                owner == AttributeOwner.GROUP
+                        && before.checks().isEmpty()
+                        && before.replies().isEmpty();
+        List<AttributeRule> checks = List.of();
         for (boolean reply : List.of(false, true)) {
             List<? extends RuleEntity> rows = rows(owner, reply, stored);
             List<AttributeRule> wanted =
@@ -59,6 +67,11 @@ public class AttributeService {
                                     rows,
                                     reply ? request.replies() : request.checks(),
                                     configuration.cipher());
+            if (!reply) {
+                checks = wanted;
+            } else if (isNewGroup) {
+                wanted = UserGroup.firstReplies(checks, wanted);
+            }
             rules.replaceInOrder(rows, wanted, rule -> owner.newRow(reply, stored, rule));
         }
         if (owner == AttributeOwner.USER && users.findAll(List.of(stored)).isEmpty()) {

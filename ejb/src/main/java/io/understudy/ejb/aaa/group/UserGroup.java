@@ -3,7 +3,9 @@ package io.understudy.ejb.aaa.group;
 import io.understudy.ejb.aaa.rule.AccessPolicy;
 import io.understudy.ejb.aaa.rule.AttributeRule;
 import io.understudy.ejb.management.Versions;
+
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A group of users. It exists as long as it has members or rules. */
@@ -47,11 +49,32 @@ public record UserGroup(
         return new UserGroup(name, members, edited.checks, stored);
     }
 
+    /**
+     * Returns the replies with which a group gets its first attributes, so that it hides no later
+     * one.
+     */
+    public static List<AttributeRule> firstReplies(
+            List<AttributeRule> checks, List<AttributeRule> replies) {
+        boolean asWritten =
+                (checks.isEmpty() && replies.isEmpty())
+                        || checks.stream()
+                                .anyMatch(rule -> !Set.of(":=", "=", "+=").contains(rule.op()))
+                        || replies.stream()
+                                .anyMatch(
+                                        rule ->
+                                                rule.attribute()
+                                                        .equalsIgnoreCase(
+                                                                FALL_THROUGH.attribute()));
+        return asWritten
+                ? replies
+                : Stream.concat(replies.stream(), Stream.of(FALL_THROUGH)).toList();
+    }
+
     private boolean hasRules() {
         return !checks.isEmpty() || !replies.isEmpty();
     }
 
-    boolean exists() {
+    public boolean exists() {
         return members > 0 || hasRules();
     }
 

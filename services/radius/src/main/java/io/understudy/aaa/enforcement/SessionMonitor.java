@@ -16,6 +16,7 @@ import io.understudy.aaa.session.SessionReport;
 import io.understudy.part.health.DatabaseStatus;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
+
 import java.io.Closeable;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -58,12 +59,11 @@ public final class SessionMonitor implements Closeable {
     private final LongSupplier policyVersion;
     private final QuotaRules rules;
     private final Runnable requestIndex;
-    private final String mode;
+    private final boolean enforcesAll;
     private final Clock clock;
     private final DatabaseStatus status = DatabaseStatus.ofPeriodicTask();
     private final Map<String, SessionReport> waiting = new ConcurrentHashMap<>();
     private volatile List<ServiceFault> faults = List.of();
-    private boolean enforcesAll;
     private long seenVersion;
     private long sweepAt = System.nanoTime();
     private long sweepNotBefore = sweepAt;
@@ -90,7 +90,7 @@ public final class SessionMonitor implements Closeable {
         this.policyVersion = policyVersion;
         this.rules = rules;
         this.requestIndex = requestIndex;
-        this.mode = mode;
+        this.enforcesAll = !mode.equals("quotas");
         this.clock = clock;
     }
 
@@ -146,7 +146,6 @@ public final class SessionMonitor implements Closeable {
             sessions.prune();
         }
         long start = System.nanoTime();
-        enforcesAll = (mode.equals("auto") ? sessions.storedMode() : mode).equals("all");
         List<Long> ids = sessions.openIds(MAX_SWEPT);
         for (int from = 0; from < ids.size() && lockWithCurrentPolicy(sessions); from += BATCH) {
             for (SessionRepository.OpenSession session :

@@ -5,6 +5,7 @@ import io.understudy.aaa.change.SessionOrders;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.part.store.BoundSql;
+
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.sql.Connection;
@@ -106,15 +107,6 @@ final class SessionRepository {
 
     long policyVersion() throws SQLException {
         return BoundSql.number(connection, "SELECT version FROM understudy_policy");
-    }
-
-    /** Returns the mode that applies while {@code radius.session-enforcement} is {@code auto}. */
-    String storedMode() throws SQLException {
-        return BoundSql.all(
-                        connection,
-                        "SELECT coalesce(max(enforcement), 'all') FROM understudy_session_site",
-                        row -> row.getString(1))
-                .get(0);
     }
 
     /** Returns the IDs of the newest open sessions. */

@@ -14,6 +14,7 @@ import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.Ruling;
 import io.understudy.aaa.policy.VoucherNames;
 import io.understudy.aaa.totp.TotpVerifier;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -191,6 +192,10 @@ public final class Logins {
 
     /** Decides on a user whom a certificate has proven to be the one of the request. */
     public LoginVerdict decideProven(Packet request, Policy policy, Instant now) {
+        Optional<String> foreign = policy.foreignCertificate(request.text(Attribute.USER_NAME));
+        if (foreign.isPresent()) {
+            return LoginVerdict.refused(foreign.get(), "");
+        }
         Ruling ruling = policy.ruleOn(request.text(Attribute.USER_NAME), request, now);
         return ruling.refusal()
                 .map(r -> LoginVerdict.refused(r.why(), r.rule()))

@@ -6,6 +6,7 @@ import io.understudy.aaa.policy.PolicyTables.AttributeRow;
 import io.understudy.aaa.policy.PolicyTables.DeviceGroupRow;
 import io.understudy.aaa.policy.PolicyTables.MemberRow;
 import io.understudy.aaa.settings.RadiusKeys;
+
 import java.net.InetAddress;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ public final class Policy {
     private final GroupRules groups;
     private final RuleCompiler compiler;
     private final PolicyOptions options;
+    private final Set<String> usedRealms;
     private final List<String> problems;
     private final ZoneId zone;
 
@@ -55,6 +58,7 @@ public final class Policy {
                         tables.deviceGroups().stream()
                                 .map(group -> RuleSupport.huntgroupName(group.name()))
                                 .collect(Collectors.toSet()));
+        usedRealms = Set.copyOf(tables.usedRealms());
         problems = new ArrayList<>();
         trace = RuleTrace.NONE;
         deviceGroups = new DeviceGroups(tables.deviceGroups(), problems);
@@ -71,6 +75,7 @@ public final class Policy {
         zone = base.zone;
         options = base.options;
         compiler = base.compiler;
+        usedRealms = base.usedRealms;
         problems = base.problems;
         devices = base.devices;
         groups = base.groups;
@@ -436,6 +441,19 @@ public final class Policy {
         return options.ignoreCase() || (name.startsWith("V") && VoucherNames.isName(name))
                 ? users.findIgnoringCase(name)
                 : users.find(name);
+    }
+
+    /**
+     * Returns why a certificate's name does not stand for the local user without its realm. A CA
+     * may also issue certificates for another organisation, which has an ann of its own.
+     */
+    public Optional<String> foreignCertificate(String name) {
+        return options.realms().names().isEmpty()
+                        && !usedRealms.containsAll(Realms.of(name))
+                        && lookUp(name).isEmpty()
+                        && find(name).isPresent()
+                ? Optional.of(FOREIGN_REALM)
+                : Optional.empty();
     }
 
     /** Returns whether local realms are configured and the name has another one. */

@@ -3,6 +3,7 @@ package io.understudy.aaa.policy;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+
 import java.util.List;
 import java.util.Objects;
 
@@ -17,6 +18,7 @@ import java.util.Objects;
  * @param radgroupcheck what must hold for a group to count
  * @param radgroupreply what the device of a group's user is told
  * @param deviceGroups in their order; left out of JSON if empty, for earlier releases
+ * @param usedRealms with which local users had logged in before 1.2; likewise
  */
 public record PolicyTables(
         @JsonProperty("nas") List<DeviceRow> nas,
@@ -26,7 +28,9 @@ public record PolicyTables(
         @JsonProperty("radgroupcheck") List<AttributeRow> radgroupcheck,
         @JsonProperty("radgroupreply") List<AttributeRow> radgroupreply,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonProperty("devicegroups")
-                List<DeviceGroupRow> deviceGroups) {
+                List<DeviceGroupRow> deviceGroups,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonProperty("usedrealms")
+                List<String> usedRealms) {
 
     public PolicyTables {
         nas = orNone(nas);
@@ -36,6 +40,7 @@ public record PolicyTables(
         radgroupcheck = orNone(radgroupcheck);
         radgroupreply = orNone(radgroupreply);
         deviceGroups = orNone(deviceGroups);
+        usedRealms = orNone(usedRealms);
     }
 
     /** Creates tables without device groups. */
@@ -46,7 +51,7 @@ public record PolicyTables(
             List<MemberRow> radusergroup,
             List<AttributeRow> radgroupcheck,
             List<AttributeRow> radgroupreply) {
-        this(nas, radcheck, radreply, radusergroup, radgroupcheck, radgroupreply, null);
+        this(nas, radcheck, radreply, radusergroup, radgroupcheck, radgroupreply, null, null);
     }
 
     private static <T> List<T> orNone(List<T> rows) {

@@ -6,6 +6,7 @@ import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.proxy.ProxySettings.Server;
+
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -79,24 +80,30 @@ record ForwardedRequest(
         byte[] covered = response.bytes().clone();
         System.arraycopy(
                 sent, AUTHENTICATOR_OFFSET, covered, AUTHENTICATOR_OFFSET, AUTHENTICATOR_LENGTH);
-        return Proof.hasMessageAuthenticator(
-                        new Packet(
-                                response.code(),
-                                response.identifier(),
-                                covered,
-                                response.attributes()),
-                        server.secret())
-                ? Optional.empty()
-                : Optional.of("its response has no valid Message-Authenticator");
+        if (!Proof.hasMessageAuthenticator(
+                new Packet(response.code(), response.identifier(), covered, response.attributes()),
+                server.secret())) {
+            return Optional.of("its response has no valid Message-Authenticator");
+        }
+        // Older servers sign only their responses to EAP.
+        if (!isEap()) {
+            server.hasSigned().set(true);
+        }
+        return Optional.empty();
     }
 
-    /** Proxies reject EAP logins of unknown realms without a Message-Authenticator. */
+    private boolean isEap() {
+        return attributes.stream()
+                .anyMatch(a -> a.vendor() == 0 && a.type() == Attribute.EAP_MESSAGE);
+    }
+
+    /**
+     * Proxies reject logins of unknown realms without a Message-Authenticator. See CVE-2024-3596.
+     */
     private boolean mustBeSigned(Packet response) {
-        boolean eap =
-                attributes.stream()
-                        .anyMatch(a -> a.vendor() == 0 && a.type() == Attribute.EAP_MESSAGE);
         return server.signsResponses()
                 || response.first(Attribute.MESSAGE_AUTHENTICATOR).isPresent()
-                || (eap && response.code() != Packet.ACCESS_REJECT);
+                || ((isEap() || server.hasSigned().get())
+                        && response.code() != Packet.ACCESS_REJECT);
     }
 }

@@ -2,6 +2,7 @@ package io.understudy.aaa.proxy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.proxy.ProxySettings.Route;
@@ -9,6 +10,7 @@ import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecSettings;
 import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.text.TextDecoder;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reads and validates the YAML file with realms and home servers; see
@@ -159,7 +162,8 @@ public final class ProxyFile {
                 secret.getBytes(StandardCharsets.UTF_8),
                 tls ? Optional.of(section.text("certificate-name").orElse(host)) : Optional.empty(),
                 Duration.ofSeconds(section.number("timeout-seconds", 4, 60)),
-                section.flag("require-message-authenticator", false));
+                section.flag("require-message-authenticator", false),
+                new AtomicBoolean());
     }
 
     private Route route(Section section, Map<String, Server> servers) {

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Which realms are forwarded, and where to. Realm names are in lower case.
@@ -26,6 +27,7 @@ public record ProxySettings(
      *
      * @param certificateName present if it is reached by RadSec
      * @param signsResponses whether every login response must have a Message-Authenticator
+     * @param hasSigned set once a response without EAP has had a valid one
      */
     record Server(
             String name,
@@ -35,7 +37,8 @@ public record ProxySettings(
             byte[] secret,
             Optional<String> certificateName,
             Duration timeout,
-            boolean signsResponses) {}
+            boolean signsResponses,
+            AtomicBoolean hasSigned) {}
 
     /**
      * How a realm is forwarded.

@@ -8,6 +8,7 @@ import io.understudy.aaa.policy.UserLimit;
 import io.understudy.aaa.policy.UserTable;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.SealedSecrets;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -95,7 +96,14 @@ final class PolicyReader {
                         null,
                         groupRows(connection, "radgroupcheck"),
                         groupRows(connection, "radgroupreply"),
-                        DeviceGroupTable.read(connection)),
+                        DeviceGroupTable.read(connection),
+                        BoundSql.number(connection, "SELECT count(to_regclass('understudy_realm'))")
+                                        == 0
+                                ? null
+                                : BoundSql.all(
+                                        connection,
+                                        "SELECT name FROM understudy_realm ORDER BY 1",
+                                        row -> row.getString(1))),
                 decryptor.takeCount());
     }
 

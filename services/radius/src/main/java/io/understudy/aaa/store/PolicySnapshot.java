@@ -27,7 +27,8 @@ record PolicySnapshot(ChangeLog.Position position, Shared shared, UserTable user
                         null,
                         all.radgroupcheck(),
                         all.radgroupreply(),
-                        all.deviceGroups());
+                        all.deviceGroups(),
+                        all.usedRealms());
         return new PolicySnapshot(
                 ChangeLog.Position.UNKNOWN,
                 new Shared(tables, SecretCount.NONE),

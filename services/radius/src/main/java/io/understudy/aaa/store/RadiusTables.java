@@ -3,6 +3,7 @@ package io.understudy.aaa.store;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.Schema;
 import io.understudy.part.store.WritableCopy;
+
 import java.util.function.Supplier;
 
 /** The tables of RADIUS: FreeRADIUS's own, and those that only this server knows. */
@@ -12,7 +13,7 @@ public final class RadiusTables {
             new Schema(RadiusTables.class, "understudy_schema", 3)
                     .extendedBy("quota")
                     .extendedBy("session")
-                    .extendedBy("enforcement");
+                    .extendedBy("defaults");
 
     private RadiusTables() {}
 

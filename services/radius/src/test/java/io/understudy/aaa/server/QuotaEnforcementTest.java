@@ -13,6 +13,14 @@ import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.session.Postgres;
 import io.understudy.os.threads.Threads;
 import io.understudy.part.health.ServiceFault;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -35,12 +43,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Quotas on running sessions, with two servers on one PostgreSQL and a device that takes orders.
@@ -277,32 +279,33 @@ class QuotaEnforcementTest {
     }
 
     @Test
-    void aSiteWithSessionsFromBeforeKeepsQuotasOnlyButRevokesVouchers() throws Exception {
+    void anUpgradedSiteEndsBlockedSessionsAndGetsTheDefaultsOfANewOne() throws Exception {
         // The tables as version 1.1 leaves them on such a site.
         postgres.query(
                 """
                 UPDATE understudy_session_site SET upgraded = true;
-                ALTER TABLE understudy_session_site DROP COLUMN enforcement;
-                DROP TABLE understudy_enforcement_schema
+                DROP TABLE understudy_defaults_schema, understudy_realm;
+                INSERT INTO radgroupreply (groupname, attribute, op, value)
+                VALUES ('of-1.0', 'Filter-Id', '=', 'a'), ('at-night', 'Filter-Id', '=', 'b');
+                INSERT INTO radgroupcheck (groupname, attribute, op, value)
+                VALUES ('at-night', 'NAS-Identifier', '==', 'hall');
+                INSERT INTO radcheck (username, attribute, op, value) VALUES ('zoe', 'Cleartext-Password', ':=', 'x');
+                INSERT INTO radpostauth (username, reply) VALUES ('zoe@Campus.example', 'Access-Accept'),
+                ('CAMPUS\\zoe', 'Access-Accept'), ('zoe@evil.example', 'Access-Reject'),
+                ('visitor@other.example', 'Access-Accept')
                 """);
         alpha.restart();
         beta.restart();
         startSession("veteran");
-        startSession("v1-0001");
-        postgres.query(
-                "UPDATE radcheck SET value = 'Reject' WHERE username IN ('veteran', 'v1-0001')");
-        assertEquals("disconnect v1-0001", nextOrder());
-        await().atMost(LIMIT)
-                .until(
-                        () ->
-                                postgres.query(
-                                                "SELECT 1 FROM understudy_session_state WHERE action = 'WITHHELD'")
-                                        != null);
-        assertEquals("0", ordersOf("veteran"));
-        assertEquals(
-                "1", postgres.query("SELECT count(*) FROM understudy_session_site WHERE upgraded"));
-        postgres.query("UPDATE understudy_session_site SET enforcement = 'all'");
+        postgres.query("UPDATE radcheck SET value = 'Reject' WHERE username = 'veteran'");
         assertEquals("disconnect veteran", nextOrder());
+        assertEquals(
+                "of-1.0",
+                postgres.query(
+                        "SELECT string_agg(groupname, ' ') FROM radgroupreply WHERE attribute = 'Fall-Through' AND groupname IN ('of-1.0', 'at-night')"));
+        assertEquals(
+                "campus campus.example",
+                postgres.query("SELECT string_agg(name, ' ' ORDER BY name) FROM understudy_realm"));
     }
 
     @AfterEach

@@ -2,13 +2,9 @@ package io.understudy.aaa.server;
 
 import static io.understudy.aaa.server.Supplicant.certificate;
 import static io.understudy.aaa.server.Supplicant.password;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +16,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Every EAP method from wpa_supplicant's client, on two servers that all tests share. */
 @Tag("servers")
 @Tag("full")
@@ -27,8 +29,9 @@ class TunnelledLoginsTest {
 
     static final String POLICY =
             """
+            usedrealms: [example.com]
             nas:
-              - { id: 1, nasname: 127.0.0.1, shortname: switch-1, secret: shared-by-both }
+            - { id: 1, nasname: 127.0.0.1, shortname: switch-1, secret: shared-by-both }
             radcheck:
               - { id: 1, username: alice, attribute: Cleartext-Password, op: ":=", value: right }
               - { id: 2, username: laptop-7, attribute: Auth-Type, op: ":=", value: Local }
@@ -60,6 +63,7 @@ class TunnelledLoginsTest {
         authority.sign("ann", "/DC=com/DC=example/CN=Users/CN=王 Ann");
         authority.signWith("upn", "Alice Lee", TestAuthority.UPN + "alice@example.com");
         authority.signWith("upn-only", "/O=example", TestAuthority.UPN + "alice@example.com");
+        authority.signWith("partner", "Alice Other", TestAuthority.UPN + "alice@partner.example");
         authority.signWith("gone-upn", "gone", TestAuthority.UPN + "alice@example.com");
         String dns = "subjectAltName=critical,DNS:";
         authority.signWith("pc", "pc1.example.edu", dns + "pc1.example.edu");
@@ -187,6 +191,7 @@ class TunnelledLoginsTest {
         "upn-only, true, accepted \"alice@example.com\" by EAP-TLS",
         "pc, true, accepted \"host/pc1.example.edu\" by EAP-TLS",
         "pc-dns-only, true, accepted \"host/pc1.example.edu\" by EAP-TLS",
+        "partner, false, the realm of this name is not in radius.realms",
         "pc-barred, false, it refuses everybody",
         "pc-unknown, false, no user of this name",
         "pc-wildcard, false, the certificate has no common name",

@@ -14,6 +14,9 @@ import io.understudy.aaa.policy.PolicyTables.MemberRow;
 import io.understudy.aaa.policy.RuleRequest;
 import io.understudy.cli.Terminal;
 import io.understudy.cli.remote.NodeClient;
+
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -26,7 +29,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import picocli.CommandLine;
 
 /** The rows that the command uploads for a source, and the server's verdicts on logins. */
 final class ImportedSite {
@@ -74,7 +76,8 @@ final class ImportedSite {
                         members,
                         rules("radgroupcheck"),
                         rules("radgroupreply"),
-                        of("device_group").map(row -> deviceGroup(row[1])).toList()),
+                        of("device_group").map(row -> deviceGroup(row[1])).toList(),
+                        null),
                 ZoneId.systemDefault());
     }
 
