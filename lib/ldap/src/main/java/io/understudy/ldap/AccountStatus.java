@@ -1,8 +1,11 @@
 package io.understudy.ldap;
 
 import com.unboundid.ldap.sdk.Entry;
+
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 
 /** Reads from a user's entry whether the account can be used. */
 public final class AccountStatus {
@@ -15,6 +18,9 @@ public final class AccountStatus {
     /** The attributes that this class reads. */
     public static final List<String> ATTRIBUTES =
             List.of(FLAGS, COMPUTED_FLAGS, END, LOCK_OF_389, LOCK_OF_OPENLDAP);
+
+    /** The permanent ID in Active Directory, in RFC 4530, and in 389 Directory Server. */
+    public static final List<String> IDS = List.of("objectGUID", "entryUUID", "nsUniqueId");
 
     private static final long DISABLED_FLAG = 0x2;
     private static final long LOCKED_FLAG = 0x10;
@@ -47,5 +53,15 @@ public final class AccountStatus {
     private static long number(Entry user, String attribute) {
         Long value = user.getAttributeValueAsLong(attribute);
         return value == null ? 0 : value;
+    }
+
+    /** Returns the ID that a new entry with the same name does not have; empty if there is none. */
+    public static String id(Entry entry) {
+        return IDS.stream()
+                .map(entry::getAttributeValueBytes)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(HexFormat.of()::formatHex)
+                .orElse("");
     }
 }

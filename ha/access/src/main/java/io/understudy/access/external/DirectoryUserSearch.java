@@ -9,13 +9,14 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
+
 import io.understudy.access.account.model.DirectorySettings;
 import io.understudy.access.account.model.ExternalName;
+import io.understudy.ldap.AccountStatus;
 import io.understudy.ldap.LdapSession;
+
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -35,9 +36,6 @@ final class DirectoryUserSearch {
     private static final String FLAGS = "userAccountControl";
     private static final int DISABLED = 2;
 
-    /** The permanent ID in Active Directory, in RFC 4530, and in 389 Directory Server. */
-    private static final List<String> IDS = List.of("objectGUID", "entryUUID", "nsUniqueId");
-
     private final LdapSession session;
     private final DirectorySettings settings;
     private final boolean activeDirectory;
@@ -51,12 +49,7 @@ final class DirectoryUserSearch {
 
         /** Returns the ID that a new entry with the same name does not have; empty: none. */
         String id() {
-            return IDS.stream()
-                    .map(entry::getAttributeValueBytes)
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .map(HexFormat.of()::formatHex)
-                    .orElse("");
+            return AccountStatus.id(entry);
         }
     }
 
@@ -112,7 +105,7 @@ final class DirectoryUserSearch {
         String[] attributes =
                 Stream.concat(
                                 Stream.of(ACCOUNT_NAME, UID, MAIL, PRINCIPAL_NAME, FLAGS),
-                                IDS.stream())
+                                AccountStatus.IDS.stream())
                         .toArray(String[]::new);
         SearchRequest search =
                 new SearchRequest(settings.base(), SearchScope.SUB, filter, attributes);

@@ -6,6 +6,7 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
+
 import io.understudy.ldap.AccountStatus;
 import io.understudy.ldap.HostNameCheck;
 import io.understudy.ldap.LdapClient;
@@ -21,6 +22,7 @@ import io.understudy.presence.home.HomeBook;
 import io.understudy.presence.name.ChatNames;
 import io.understudy.presence.settings.UserDirectory;
 import io.understudy.presence.store.PresenceTables;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,12 +31,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import javax.net.ssl.SSLContext;
 
 /**
@@ -64,6 +69,7 @@ final class DirectorySync {
     private final WritableCopy database;
     private final Clock clock;
     private long due = System.nanoTime();
+    private final Map<String, String> ids = new HashMap<>();
     private volatile Health health = Health.HEALTHY;
 
     /** The state of an entry. Only a person is added before the first login. */
@@ -140,7 +146,9 @@ final class DirectorySync {
                                                 : !partial)
                         .toList();
         BoundSql.number(connection, "SELECT 1 FROM understudy_presence_setting FOR UPDATE");
-        setSuspended(connection, leaving, true);
+        List<String> others = findOtherPeople(connection, active);
+        others.forEach(name -> listed.put(name, Listed.DISABLED));
+        setSuspended(connection, Stream.concat(leaving.stream(), others.stream()).toList(), true);
         setSuspended(
                 connection,
                 listed.keySet().stream()
@@ -160,6 +168,7 @@ final class DirectorySync {
                                 .filter(name -> listed.get(name) == Listed.PERSON)
                                 .toList(),
                         PresenceTables.MAX_USERS);
+        recordIds(connection);
         HomeBook.even(connection);
         connection.commit();
         if (added > 0 || !leaving.isEmpty()) {
@@ -169,6 +178,12 @@ final class DirectorySync {
                     added,
                     leaving);
         }
+        if (!partial && !others.isEmpty()) {
+            return Health.of(
+                    Health.Status.DEGRADED,
+                    "heard.health-directory-other-person",
+                    String.join(", ", others.stream().limit(5).toList()));
+        }
         return partial
                 ? Health.of(
                         Health.Status.DEGRADED,
@@ -177,6 +192,48 @@ final class DirectorySync {
                         active.size(),
                         String.join(", ", missing.stream().limit(5).toList()))
                 : Health.HEALTHY;
+    }
+
+    /**
+     * Returns the users whose name now belongs to another entry. If that holds for many active
+     * users at once, the directory itself was replaced, and they get its IDs.
+     */
+    private List<String> findOtherPeople(Connection connection, List<String> active)
+            throws SQLException {
+        List<String> others =
+                new ArrayList<>(
+                        BoundSql.all(
+                                connection,
+                                """
+                SELECT name FROM understudy_presence_user JOIN unnest(?, ?) entry (name, id) USING (name)
+                WHERE scram = '' AND NOT disabled AND directory_id NOT IN ('', entry.id) AND entry.id <> '' ORDER BY 1
+                """,
+                                row -> row.getString(1),
+                                List.copyOf(ids.keySet()),
+                                List.copyOf(ids.values())));
+        List<String> replaced = others.stream().filter(Set.copyOf(active)::contains).toList();
+        if (replaced.size() > 2 && 2 * replaced.size() > active.size()) {
+            BoundSql.change(
+                    connection,
+                    "UPDATE understudy_presence_user SET directory_id = '' WHERE name IN (SELECT unnest(?))",
+                    replaced);
+            others.removeAll(Set.copyOf(replaced));
+        }
+        return others;
+    }
+
+    private void recordIds(Connection connection) throws SQLException {
+        BoundSql.change(
+                connection,
+                """
+                UPDATE understudy_presence_user u SET directory_id = entry.id FROM unnest(?, ?) entry (name, id)
+                WHERE u.name = entry.name AND scram = '' AND directory_id = '' AND entry.id <> ''
+                """,
+                List.copyOf(ids.keySet()),
+                List.copyOf(ids.values()));
+        BoundSql.change(
+                connection,
+                "UPDATE understudy_presence_user SET directory_id = 'gone' WHERE suspended AND directory_id = ''");
     }
 
     private static void setSuspended(Connection connection, List<String> names, boolean suspended)
@@ -220,9 +277,12 @@ final class DirectorySync {
         String[] attributes =
                 Stream.concat(
                                 Stream.of(directory.attribute(), "objectClass"),
-                                AccountStatus.ATTRIBUTES.stream())
+                                Stream.concat(
+                                        AccountStatus.ATTRIBUTES.stream(),
+                                        AccountStatus.IDS.stream()))
                         .toArray(String[]::new);
         Map<String, Listed> listed = new HashMap<>();
+        ids.clear();
         session.searchAll(
                 new SearchRequest(
                         directory.base(),
@@ -234,16 +294,17 @@ final class DirectorySync {
                         Stream.ofNullable(entry.getAttributeValues(directory.attribute()))
                                 .flatMap(Stream::of)
                                 .map(value -> ChatNames.key(value, domain))
-                                .filter(name -> name.indexOf(0) < 0)
-                                .forEach(
+                                .filter(
                                         name ->
-                                                listed.merge(
-                                                        name,
-                                                        classify(name, entry),
-                                                        (one, other) ->
-                                                                one == Listed.DISABLED
-                                                                        ? other
-                                                                        : one)));
+                                                name.indexOf(0) < 0
+                                                        && listed.getOrDefault(
+                                                                        name, Listed.DISABLED)
+                                                                == Listed.DISABLED)
+                                .forEach(
+                                        name -> {
+                                            listed.put(name, classify(name, entry));
+                                            ids.put(name, AccountStatus.id(entry));
+                                        }));
         return listed;
     }
 

@@ -2,6 +2,7 @@ package io.understudy.presence.store;
 
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.Schema;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ public final class PresenceTables {
     /** The presence service's own. */
     public static final Schema SCHEMA =
             new Schema(PresenceTables.class, "understudy_presence_version", 3)
-                    .extendedBy("presence_account");
+                    .extendedBy("presence_account")
+                    .extendedBy("presence_identity");
 
     /** Each member's presence goes to all others, so the work grows with the square of this. */
     public static final int MAX_GROUP_MEMBERS = 300;

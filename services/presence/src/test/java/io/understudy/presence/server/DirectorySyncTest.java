@@ -9,21 +9,24 @@ import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSearchResult;
 import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
 import com.unboundid.ldap.sdk.LDAPResult;
 import com.unboundid.ldap.sdk.ResultCode;
+
 import io.understudy.part.health.Health;
 import io.understudy.part.store.PartPostgres;
 import io.understudy.part.store.WritableCopy;
 import io.understudy.presence.settings.UserDirectory;
 import io.understudy.presence.store.PresenceTables;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 @Tag("servers")
 class DirectorySyncTest {
@@ -112,8 +115,30 @@ class DirectorySyncTest {
                 "add: userAccountControl",
                 "userAccountControl: 514");
         assertSync(Health.Status.HEALTHY, "u0 u1");
-        add(0, 1);
-        assertSync(Health.Status.HEALTHY, "u1");
+        ldap.modify("dn: uid=U1,dc=test", "changetype: modify", "delete: userAccountControl");
+        assertSync(Health.Status.HEALTHY, "u0");
+    }
+
+    @Test
+    void anotherEntryWithTheSameNameGetsNoAccessUntilAnAdministratorConfirmsIt() throws Exception {
+        add(0, 10);
+        assertSync(Health.Status.HEALTHY, "");
+        delete(0, 1);
+        assertSync(Health.Status.HEALTHY, "u0");
+        delete(1, 2);
+        add(0, 2);
+        assertSync(Health.Status.DEGRADED, "u0 u1");
+        for (boolean disabled : new boolean[] {true, false}) {
+            postgres.query(
+                    "UPDATE understudy_presence_user SET disabled = "
+                            + disabled
+                            + " WHERE name = 'u1'");
+        }
+        assertSync(Health.Status.DEGRADED, "u0");
+        // The directory is replaced by an import.
+        delete(0, 10);
+        add(0, 10);
+        assertSync(Health.Status.DEGRADED, "u0");
     }
 
     @Test
