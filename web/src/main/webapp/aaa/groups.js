@@ -58,7 +58,7 @@ async function editPolicy(name) {
     field("ask-places", "aaa.places", { value: stored.places, type: "number", min: 1, max: 1000 }, "aaa.places-hint"))],
   t("aaa.save"), async () => {
     await send("PUT", pathOf("group", name || valueOf("ask-name")), {
-      vlan: valueOf("ask-vlan"), acl: valueOf("ask-acl"), times: valueOf("ask-times"), places: Number(valueOf("ask-places")) || null, version: stored.version,
+      vlan: valueOf("ask-vlan"), acl: valueOf("ask-acl"), times: valueOf("ask-times"), places: Number(valueOf("ask-places")) || null, version: name ? stored.version : "none",
     });
     await reload();
   }, name ? "ask-vlan" : "ask-name");

@@ -62,16 +62,6 @@ function enteredQuotas(limits, shownReply) {
 }
 
 /**
- * Returns a version that the node refuses if a group of this name has limits already.
- * @param {string} name
- */
-async function versionOfNew(name) {
-  /** @type {Limits[]} */
-  const groups = await get("aaa/limits/groups");
-  return groups.some((one) => one.name === name && (one.quotas.length > 0 || poolNames(one))) ? "new" : null;
-}
-
-/**
  * Opens the form.
  * @param {"user" | "group"} kind
  * @param {Limits | null} stored null for a new group
@@ -101,7 +91,7 @@ export async function openLimits(kind, stored, done) {
     const name = limits.name || valueOf("ask-name");
     const quotas = enteredQuotas(limits, reply);
     await send("PUT", query(`aaa/limits/${kind}`, { name }), {
-      quotas, throttle: valueOf("ask-throttle"), version: limits.version ?? await versionOfNew(name),
+      quotas, throttle: valueOf("ask-throttle"), version: limits.name ? limits.version : "none",
       ...Object.fromEntries(POOLS.map((which) => [which, valueOf(`ask-${which}`)])),
     });
     await done(name);

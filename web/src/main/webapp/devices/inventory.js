@@ -4,7 +4,7 @@
 import { h } from "../page/dom.js";
 import { inPath, save, send } from "../page/form.js";
 import { list } from "../page/list.js";
-import { attempt, button, link, openListing, reload } from "../page/listing.js";
+import { attempt, button, confirmAction, link, openListing, reload } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { PagedRows, fromRoute } from "../page/pagedrows.js";
@@ -85,7 +85,7 @@ openListing({
   clicks: {
     add: () => openDevice(null),
     group: (name) => attempt(() => editGroup(catalogue.groups.find((one) => one.name === name))),
-    drop: (name) => attempt(() => send("DELETE", `devices/groups/${inPath(name)}`).then(read)),
+    drop: (name) => confirmAction(t("devices.remove-title", { name }), "devices.remove-group-why", "devices.remove", () => send("DELETE", `devices/groups/${inPath(name)}`)),
     export: () => attempt(() => save("devices", "devices.csv")),
   },
 });

@@ -107,14 +107,15 @@ export function accountClicks(again) {
     entitle: (name) => asks(name ? "licences.change" : "licences.add-entitlement", entitlementFields(entitlement(name)),
       "licences.save", () => send("POST", path("/entitlements"), {
         name: $("ask-name").value, product: $("ask-product").value, count: Number($("ask-count").value), begins: $("ask-begins").value,
-        ends: $("ask-ends").value, features: [$("ask-features").value], version: entitlement(name)?.version,
+        ends: $("ask-ends").value, features: [$("ask-features").value], version: entitlement(name)?.version ?? "none",
       }), name ? "ask-count" : "ask-name"),
     withdraw: (name) => sure("licences.remove-title", name, "licences.withdraw-why", () => send("DELETE", path(`/entitlements/${inPath(name)}`))),
     file: () => again(async () => keep(await send("POST", path("/file")))),
     token: () => asks("licences.add-token", tokenFields(), "licences.make", async () => showToken(await send("POST", path("/tokens"), {
       note: $("ask-note").value, product: $("ask-product").value, days: Number($("ask-days").value), most: Number($("ask-most").value),
     })), "ask-note"),
-    revoke: (token) => again(() => send("DELETE", path(`/tokens/${token}`))),
+    revoke: (token) => sure("licences.remove-title", shown.tokens.find((one) => String(one.id) === token)?.note || token, "licences.revoke-token-why",
+      () => send("DELETE", path(`/tokens/${token}`))),
     authority: () => keep({ name: "authority.pem", text: address.authority }),
     person: (name) => asks(name ? "licences.change" : "licences.add-person", [
       field("ask-name", "licences.person", { required: true, value: name, readonly: Boolean(name), maxlength: 80 }, "licences.person-hint"),

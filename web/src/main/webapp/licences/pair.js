@@ -89,7 +89,7 @@ function rule(name) {
     field("ask-name", "licences.class", { required: true, value: name, readonly: Boolean(there), maxlength: 80 }),
     field("ask-backs", "licences.backs", { value: there?.backs.join(", ") }, "licences.list-hint"),
     field("ask-two", "licences.backstwo", { value: there?.backsTwo.join(", ") }, "licences.two-hint")], "licences.save",
-  () => send("POST", "licences/pair/classes", { name: $("ask-name").value, backs: [$("ask-backs").value], backsTwo: [$("ask-two").value], version: there?.version }));
+  () => send("POST", "licences/pair/classes", { name: $("ask-name").value, backs: [$("ask-backs").value], backsTwo: [$("ask-two").value], version: there?.version ?? "none" }));
 }
 
 openListing({

@@ -4,7 +4,7 @@ import { h } from "./dom.js";
 import { ENCODINGS, isEncodingMismatch, legacyEncoding } from "./encodings.js";
 import { $ } from "./form.js";
 import { list } from "./list.js";
-import { attempt, reload, small } from "./listing.js";
+import { attempt, confirmAction, reload, small } from "./listing.js";
 import { ask } from "./node.js";
 import { columnChoices, isMapped, parsedRows, showChoices, withChoice } from "./sheetcolumns.js";
 import { isBusy, progressDisplay, runJob, withProgress } from "./sheetjob.js";
@@ -154,10 +154,11 @@ document.addEventListener("click", (event) => {
       await reload();
     });
   } else if (sheet === "undo") {
-    attempt(async () => {
+    // The dialog closes at once, because the page shows the progress.
+    confirmAction(t("sheet.undo-title", { id }), "sheet.undo-why", "sheet.undo", () => void attempt(async () => {
       await inTurn(() => withProgress("UNDOING", () => ask(`${hooks.part}/imports/${id}`, { method: "DELETE" }, UNDO_MILLIS)));
       Object.assign(model, { mapped: null, report: null });
       await reload();
-    });
+    }));
   }
 });

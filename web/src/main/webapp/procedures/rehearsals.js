@@ -5,7 +5,7 @@ import { instancesOf } from "../dashboard/health.js";
 import { h } from "../page/dom.js";
 import { field, form, query } from "../page/form.js";
 import { list } from "../page/list.js";
-import { attempt, button, choice, get, link, mark, openListing, reload } from "../page/listing.js";
+import { attempt, button, choice, confirmAction, get, link, mark, openListing, reload } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { request } from "../page/request.js";
 import { sortBy } from "../page/sortkey.js";
@@ -46,7 +46,9 @@ function settingFields({ mode, stayMillis, maxOutageMillis }) {
   ];
 }
 
-const instanceField = () => choice("ask-instance", "dashboard.instance", model.instances, parameter("instance"));
+const instanceField = (instances = model.instances) => choice("ask-instance", "dashboard.instance", instances, parameter("instance"));
+/** An instance has one schedule, which a new one would replace. */
+const unscheduled = () => model.instances.filter(([name]) => !model.schedules.some((one) => one.instance === name));
 const settings = () => ({ mode: valueOf("ask-mode"), stay: valueOf("ask-stay"), maxOutage: valueOf("ask-outage") });
 
 function start() {
@@ -62,7 +64,7 @@ const setSchedule = (instance, body) => request("PUT", `rehearsals/schedules/${e
 /** @param {string} instance empty for a new schedule */
 function editSchedule(instance) {
   const stored = model.schedules.find((one) => one.instance === instance);
-  form(instance || t("rehearsals.add-schedule"), [h("p", {}, t("rehearsals.cost")), h("div", { class: "form" }, !instance && instanceField(),
+  form(instance || t("rehearsals.add-schedule"), [h("p", {}, t("rehearsals.cost")), h("div", { class: "form" }, !instance && instanceField(unscheduled()),
     field("ask-when", "rehearsals.schedule", { required: true, value: stored?.schedule }, "rehearsals.schedule-hint"),
     field("ask-zone", "rehearsals.zone", { required: true, value: stored?.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone }),
     settingFields(stored?.settings ?? DEFAULTS))], t("aaa.save"), () => setSchedule(instance || valueOf("ask-instance"),
@@ -85,7 +87,7 @@ function lists() {
     })],
     ["schedules", "rehearsals.schedule", list({
       name: "schedules", title: "rehearsals.schedule", rows: model.schedules, key: (one) => one.instance,
-      actions: allowed && [button("rehearsals.add-schedule", "schedule", "", "main")],
+      actions: allowed && unscheduled().length > 0 && [button("rehearsals.add-schedule", "schedule", "", "main")],
       columns: [...COLUMNS, ["rehearsals.schedule", (one) => `${one.schedule} (${one.zone})`]],
       menu: allowed && (({ instance }) => [button("aaa.change", "schedule", instance), button("aaa.remove", "unschedule", instance)]),
     })]);
@@ -101,7 +103,8 @@ openListing({
   title: "rehearsals.title", needs: "cluster.read", read, contents, poll, pollMillis: 2000,
   clicks: {
     start, schedule: editSchedule, print: () => window.print(),
-    unschedule: (instance) => attempt(() => setSchedule(instance, { schedule: "off" })),
+    unschedule: (instance) => confirmAction(t("rehearsals.unschedule-title", { instance }), "rehearsals.unschedule-why", "rehearsals.unschedule-now",
+      () => setSchedule(instance, { schedule: "off" })),
     cancel: () => attempt(() => request("POST", `rehearsals/${encodeURIComponent(id)}/cancel`).then(poll)),
   },
 });

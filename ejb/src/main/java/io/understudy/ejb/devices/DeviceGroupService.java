@@ -11,9 +11,11 @@ import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.FieldFault;
 import io.understudy.part.sheet.FieldReader;
+
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +59,8 @@ public class DeviceGroupService {
         DeviceGroup before = stored.map(group -> view(group, cipher)).orElse(null);
         Versions.check(
                 request.version(),
-                before == null ? DeviceGroup.ABSENT : before.version(),
+                before != null,
+                before == null ? Versions.ABSENT : before.version(),
                 validName);
 
         FieldReader reader = new FieldReader(0);

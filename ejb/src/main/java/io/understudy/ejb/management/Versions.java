@@ -2,6 +2,7 @@ package io.understudy.ejb.management;
 
 import io.understudy.os.io.Digests;
 import io.understudy.part.control.ServiceException;
+
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -11,6 +12,9 @@ import java.util.HexFormat;
  * would miss their changes.
  */
 public final class Versions {
+
+    /** The version with which a client asks for a new object. */
+    public static final String ABSENT = "none";
 
     private static final int BYTES = 8;
 
@@ -37,6 +41,17 @@ public final class Versions {
     public static void check(String given, String current, String name) throws ServiceException {
         if (given != null && !given.isEmpty() && !given.equals(current)) {
             throw new ServiceException(ServiceException.Kind.EDIT_CONFLICT, "edit-conflict", name);
+        }
+    }
+
+    /** As {@link #check(String, String, String)}, for a request that may also create the object. */
+    public static void check(String given, boolean exists, String current, String name)
+            throws ServiceException {
+        if (!ABSENT.equals(given)) {
+            check(given, current, name);
+        } else if (exists) {
+            throw new ServiceException(
+                    ServiceException.Kind.EDIT_CONFLICT, "name-taken-open", name);
         }
     }
 }

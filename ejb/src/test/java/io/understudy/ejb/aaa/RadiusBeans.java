@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.understudy.ejb.aaa.activity.RadiusLoginService;
 import io.understudy.ejb.aaa.activity.RadiusSessionService;
+import io.understudy.ejb.aaa.attribute.AttributeService;
 import io.understudy.ejb.aaa.group.RadiusGroupService;
 import io.understudy.ejb.aaa.nas.NasService;
+import io.understudy.ejb.aaa.quota.LimitsService;
 import io.understudy.ejb.aaa.user.RadiusUserService;
 import io.understudy.ejb.aaa.user.UserFilter;
 import io.understudy.ejb.aaa.user.UserRequest;
@@ -16,16 +18,18 @@ import io.understudy.ejb.management.BeanContainer;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.SheetReport;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 
 /** Base class of tests that call the service beans, with empty tables in a real database. */
 @Tag("servers")
@@ -38,6 +42,8 @@ abstract class RadiusBeans {
 
     final RadiusUserService users = beans.get(RadiusUserService.class);
     final RadiusGroupService groups = beans.get(RadiusGroupService.class);
+    final LimitsService limits = beans.get(LimitsService.class);
+    final AttributeService attributes = beans.get(AttributeService.class);
     final NasService devices = beans.get(NasService.class);
     final RadiusLoginService logins = beans.get(RadiusLoginService.class);
     final RadiusSessionService sessions = beans.get(RadiusSessionService.class);

@@ -6,15 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.understudy.ejb.aaa.attribute.AttributeOwner;
+import io.understudy.ejb.aaa.attribute.AttributesRequest;
 import io.understudy.ejb.aaa.group.GroupPolicyRequest;
+import io.understudy.ejb.aaa.quota.LimitsRequest;
 import io.understudy.ejb.aaa.user.NetworkUser;
 import io.understudy.ejb.aaa.user.NetworkUsers;
 import io.understudy.ejb.aaa.user.UserFilter;
 import io.understudy.ejb.aaa.user.UserRequest;
 import io.understudy.ejb.management.SortOrder;
+import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
 import io.understudy.part.view.SheetFault;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.Test;
 
 /** Users and groups, from the service beans to the rows. */
 class RadiusUserServiceTest extends RadiusBeans {
@@ -417,5 +423,45 @@ class RadiusUserServiceTest extends RadiusBeans {
                         .users()
                         .get(0)
                         .name());
+    }
+
+    @Test
+    void addingNeverReplacesAGroup() throws Exception {
+        groups.update("staff", new GroupPolicyRequest("12", "office", null, null, Versions.ABSENT));
+        expect(
+                ServiceException.Kind.EDIT_CONFLICT,
+                () ->
+                        groups.update(
+                                "staff",
+                                new GroupPolicyRequest(null, null, null, 3, Versions.ABSENT)));
+        expect(
+                ServiceException.Kind.EDIT_CONFLICT,
+                () ->
+                        limits.updateGroup(
+                                "staff",
+                                new LimitsRequest(
+                                        List.of(), null, null, null, null, Versions.ABSENT)));
+        assertEquals("12", groups.list().get(0).vlan());
+    }
+
+    @Test
+    void theAttributeEditorLetsLaterGroupsApplyUnlessAGroupHasACondition() throws Exception {
+        List<AttributesRequest.EditedAttribute> replies =
+                List.of(new AttributesRequest.EditedAttribute(null, "Filter-Id", "=", "a"));
+        attributes.update(
+                AttributeOwner.GROUP, "plain", new AttributesRequest(List.of(), replies, null));
+        attributes.update(
+                AttributeOwner.GROUP,
+                "hall",
+                new AttributesRequest(
+                        List.of(
+                                new AttributesRequest.EditedAttribute(
+                                        null, "NAS-Identifier", "==", "hall")),
+                        replies,
+                        null));
+        assertEquals(
+                "plain",
+                radius.query(
+                        "SELECT string_agg(groupname, ' ') FROM radgroupreply WHERE attribute = 'Fall-Through'"));
     }
 }

@@ -30,11 +30,21 @@ import io.understudy.ejb.imports.ImportService;
 import io.understudy.ejb.management.BeanContainer;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.SortOrder;
+import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetWriter;
 import io.understudy.part.store.Connections;
 import io.understudy.part.view.SheetFault;
 import io.understudy.part.view.SheetReport;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.ByteArrayInputStream;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -47,13 +57,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Manages devices, groups and credentials in PostgreSQL, and reads them as the daemon does. */
 @Tag("servers")
@@ -263,8 +266,8 @@ class InventoryServiceTest {
     @Test
     void aGroupThatWasCreatedChangedOrDeletedMeanwhileIsNotOverwritten() throws Exception {
         ServiceException.Kind conflict = ServiceException.Kind.EDIT_CONFLICT;
-        DeviceGroup created = groups.save("yard", emptyGroup(DeviceGroup.ABSENT)).after();
-        assertFails(conflict, () -> groups.save("yard", emptyGroup(DeviceGroup.ABSENT)));
+        DeviceGroup created = groups.save("yard", emptyGroup(Versions.ABSENT)).after();
+        assertFails(conflict, () -> groups.save("yard", emptyGroup(Versions.ABSENT)));
 
         DeviceGroup changed = groups.save("yard", created).after();
         assertFails(conflict, () -> groups.save("yard", created));

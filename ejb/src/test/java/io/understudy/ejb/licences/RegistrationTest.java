@@ -4,12 +4,14 @@ import static io.understudy.ejb.licences.LicenceBench.ROOT;
 import static io.understudy.ejb.licences.LicenceBench.VIRTUAL;
 import static io.understudy.ejb.licences.LicenceBench.json;
 import static io.understudy.ejb.licences.LicenceBench.refusal;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+
 import io.understudy.ejb.licences.account.AccountCaller;
 import io.understudy.ejb.licences.account.EntitlementRequest;
 import io.understudy.ejb.licences.account.LicenceAccountRequest;
@@ -17,6 +19,7 @@ import io.understudy.ejb.licences.account.RegistrationTokenRequest;
 import io.understudy.ejb.licences.registration.ListedRegistrations;
 import io.understudy.ejb.licences.registration.RegistrationFilter;
 import io.understudy.ejb.management.SortOrder;
+import io.understudy.ejb.management.Versions;
 import io.understudy.licences.client.AuthorityTrust;
 import io.understudy.licences.client.LicenceClient;
 import io.understudy.licences.wire.ProductProblem;
@@ -24,6 +27,17 @@ import io.understudy.licences.wire.ProductRefusal;
 import io.understudy.licences.wire.RegistrationAnswer;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.PartPostgres;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
@@ -50,15 +64,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Products at a real licence server: what is counted once, and what is refused. */
 @Tag("servers")
@@ -666,5 +671,14 @@ class RegistrationTest {
         Files.writeString(state, current);
         ended(script("leave"), 0);
         assertEquals(0, standing().get("registered").asInt());
+    }
+
+    @Test
+    void addingNeverReplacesAnEntitlement() throws Exception {
+        EntitlementRequest other =
+                new EntitlementRequest(name, "Firewall", 1, "", "", null, Versions.ABSENT);
+        assertThrows(
+                ServiceException.class, () -> server.entitlements().save(ROOT, account, other));
+        assertEquals(5, server.contents(account).at("/entitlements/0/count").asInt());
     }
 }

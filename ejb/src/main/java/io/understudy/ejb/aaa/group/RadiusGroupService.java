@@ -9,10 +9,12 @@ import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
+
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+
 import java.util.List;
 import java.util.Objects;
 
@@ -44,7 +46,7 @@ public class RadiusGroupService {
             String name, @NotNull(message = "part-body-wrong") @Valid GroupPolicyRequest request)
             throws ServiceException {
         UserGroup current = groups.get(RadiusFields.validName(name));
-        Versions.check(request.version(), current.version(), name);
+        Versions.check(request.version(), current.exists(), current.version(), name);
         RadiusFields fields = new RadiusFields();
         AccessPolicy policy =
                 new AccessPolicy(

@@ -15,9 +15,11 @@ import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.ReadOnly;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
+
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
+
 import java.util.List;
 
 /** Manages the quotas and pools of users and groups, which are among their check rows. */
@@ -54,7 +56,8 @@ public class LimitsService {
             String name, @NotNull(message = "part-body-wrong") LimitsRequest request)
             throws ServiceException {
         UserGroup group = groups.get(RadiusFields.validName(name));
-        List<AttributeRule> checks = edit(group.name(), group.checks(), request, "=");
+        List<AttributeRule> checks =
+                edit(group.name(), group.exists(), group.checks(), request, "=");
         groups.save(
                 group.editedTo(
                         new UserGroup(group.name(), group.members(), checks, group.replies())));
@@ -68,7 +71,7 @@ public class LimitsService {
             String name, @NotNull(message = "part-body-wrong") LimitsRequest request)
             throws ServiceException {
         RadiusUser user = require(name);
-        List<AttributeRule> checks = edit(user.name(), user.checks(), request, ":=");
+        List<AttributeRule> checks = edit(user.name(), true, user.checks(), request, ":=");
         RadiusUser saved =
                 users.save(
                                 new RadiusUser(
@@ -84,10 +87,14 @@ public class LimitsService {
     }
 
     private List<AttributeRule> edit(
-            String name, List<AttributeRule> stored, LimitsRequest request, String operator)
+            String name,
+            boolean exists,
+            List<AttributeRule> stored,
+            LimitsRequest request,
+            String operator)
             throws ServiceException {
         configuration.refreshDictionary();
-        Versions.check(request.version(), Limits.of(name, stored).version(), name);
+        Versions.check(request.version(), exists, Limits.of(name, stored).version(), name);
         List<AttributeRule> checks = new LimitsEditor(stored, operator).apply(request);
         for (PoolType type : PoolType.values()) {
             String pool = AttributeRule.firstValue(checks, type.attribute());

@@ -12,8 +12,8 @@ import io.understudy.devices.view.TrapSettings;
  * @param key the credentials of members without their own
  * @param traps null if traps are not managed
  * @param logins null if RADIUS servers are not managed
- * @param version in a request, the version that was read, or {@link #ABSENT}; null skips the check
- *     for edit conflicts
+ * @param version in a request, the version that was read, or {@code none}; null skips the check for
+ *     edit conflicts
  */
 public record DeviceGroup(
         String name,
@@ -22,8 +22,4 @@ public record DeviceGroup(
         KeySettings key,
         TrapSettings traps,
         LoginSettings logins,
-        String version) {
-
-    /** The version of a group that does not exist. A request with it never replaces a group. */
-    public static final String ABSENT = "none";
-}
+        String version) {}

@@ -10,9 +10,11 @@ import io.understudy.ejb.management.ReadOnly;
 import io.understudy.ejb.management.Versions;
 import io.understudy.licences.view.Entitlement;
 import io.understudy.part.control.ServiceException;
+
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
+
 import java.time.LocalDate;
 import java.util.List;
 
@@ -57,7 +59,11 @@ public class EntitlementService {
                     ServiceException.Kind.NAME_TAKEN, "licences-entitlement-taken", values.name());
         }
         // A new entity matches no version, so an edit does not bring back a withdrawn entitlement.
-        Versions.check(request.version(), entitlement.version(), values.name());
+        Versions.check(
+                request.version(),
+                entitlements.find(values.name()).isPresent(),
+                entitlement.version(),
+                values.name());
         AccountSnapshot before = assembler.snapshot(account);
         entitlement.update(values);
         entitlements.save(entitlement);

@@ -6,6 +6,7 @@ import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.Manages;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
+
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
@@ -25,7 +26,11 @@ public class ClassRuleService {
         ClassRule values = request.parse();
         ClassRuleEntity rule =
                 classRules.find(values.name()).orElseGet(() -> new ClassRuleEntity(values.name()));
-        Versions.check(request.version(), rule.version(), values.name());
+        Versions.check(
+                request.version(),
+                classRules.find(values.name()).isPresent(),
+                rule.version(),
+                values.name());
         PairLicensing before = licences.overview();
         rule.update(values);
         classRules.save(rule);
