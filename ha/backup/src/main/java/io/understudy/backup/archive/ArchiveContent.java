@@ -9,7 +9,4 @@ public interface ArchiveContent extends Closeable {
 
     /** Hands the stores and the logs to a visitor. */
     void read(ArchiveReader.Visitor visitor) throws IOException;
-
-    /** Hands one store to a visitor. */
-    void readOnly(Store store, ArchiveReader.Visitor visitor) throws IOException;
 }

@@ -168,7 +168,6 @@ public final class ArchiveReader implements ArchiveContent {
     }
 
     /** Reads up to one store, and hands it to the visitor. What it receives is authenticated. */
-    @Override
     public void readOnly(Store store, Visitor visitor) throws IOException {
         try {
             visitor.store(store, open(store));

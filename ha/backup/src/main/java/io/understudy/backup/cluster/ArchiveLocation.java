@@ -217,9 +217,14 @@ final class ArchiveLocation {
 
     /** Returns those of some archives that this place would not keep. */
     List<ArchiveName> unwanted(Collection<ArchiveName> archives, ArchiveName latest) {
-        return retention().decide(archives, Set.of(), Optional.of(latest)).expired().stream()
-                .filter(one -> !isHeld(one))
-                .toList();
+        BackupPlan plan = context.plans().plan();
+        // Beside a target, the days, weeks and months are kept there.
+        return (!offSite && plan.options().hasOffSite()
+                        ? retention(plan.keep(), StorageOptions.DEFAULT)
+                        : retention())
+                .decide(archives, Set.of(), Optional.of(latest)).expired().stream()
+                        .filter(one -> !isHeld(one))
+                        .toList();
     }
 
     private boolean isHeld(ArchiveName archive) {

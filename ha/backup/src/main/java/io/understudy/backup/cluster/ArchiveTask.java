@@ -201,7 +201,7 @@ public final class ArchiveTask extends ClusterTask {
         if (!direct || !directory.list().isEmpty()) {
             here().prune(name(), history);
         }
-        if (shares && !direct && !context.plans().plan().hasOwnDirectory()) {
+        if (shares && !context.plans().plan().hasOwnDirectory()) {
             context.copies().exchange(name(), history, this::advance).forEach(this::warn);
         }
     }

@@ -15,7 +15,6 @@ import io.understudy.core.config.service.Probe;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
 import io.understudy.node.access.NodeAccess;
-import io.understudy.node.service.CronGate;
 import io.understudy.text.PhrasedIOException;
 import io.understudy.text.TextDecoder;
 
@@ -154,7 +153,7 @@ final class HostFileCollector {
     }
 
     private void addJob(String job) {
-        Path content = job.startsWith("/") ? CronGate.content(job) : null;
+        Path content = job.startsWith("/") ? node.cronJobContent(job) : null;
         if (content == null) {
             addUnit(job);
         } else if (Files.exists(content) && add(content)) {

@@ -82,6 +82,10 @@ final class PeerCopies {
         }
         here.makeRoom(request.history());
         fetch(NodeName.of(request.node()), latest, request.history(), progress);
+        if (context.get().plans().plan().keep() == 0 && !directory().names().isEmpty()) {
+            // The latest archive is only at the target, where this node has not seen it yet.
+            context.get().repositories().list();
+        }
         here.prune(latest, request.history());
     }
 
@@ -129,6 +133,9 @@ final class PeerCopies {
     private void fetch(
             NodeName peer, ArchiveName latest, ArchiveHistory history, LongConsumer progress)
             throws IOException {
+        if (context.get().plans().plan().keep() == 0) {
+            return;
+        }
         ArchiveLocation here = ArchiveLocation.of(context.get(), progress, directory());
         Map<ArchiveName, BackupArchive> offered = new TreeMap<>(ArchiveName.ORDER.reversed());
         context.get()

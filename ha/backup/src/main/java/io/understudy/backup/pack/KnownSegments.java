@@ -1,5 +1,7 @@
 package io.understudy.backup.pack;
 
+import io.understudy.os.files.DurableFile;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -11,7 +13,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
@@ -137,7 +138,7 @@ final class KnownSegments implements Closeable {
         out.flush();
         out.writeLong(checksum.getValue());
         out.close();
-        Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.rename(next, path);
     }
 
     @Override

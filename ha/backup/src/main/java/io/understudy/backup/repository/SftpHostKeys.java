@@ -1,10 +1,14 @@
 package io.understudy.backup.repository;
 
+import io.understudy.backup.archive.BackupException;
 import io.understudy.host.rclone.Rclone;
 import io.understudy.os.io.Digests;
 import io.understudy.os.process.Command;
+import io.understudy.text.Phrase;
+
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -18,15 +22,36 @@ import java.util.stream.Stream;
  * are kept in the configuration, under a setting that rclone ignores.
  */
 public final class SftpHostKeys {
-    private static final System.Logger LOG = System.getLogger(SftpHostKeys.class.getName());
     private static final String PINNED = "understudy_host_keys";
     private static final Pattern PINNED_LINE = Pattern.compile("(?m)^" + PINNED + " = (.+)$");
+    private static final Pattern WRAPPED = Pattern.compile("(?:^|[\\s=\"])([\\w.+@-]+):");
     private static final Duration SCAN_LIMIT = Duration.ofSeconds(10);
 
     private SftpHostKeys() {}
 
-    /** Adds the keys that a remote presents now, if it uses SFTP and has none yet. */
-    static String pin(String configuration, String remote) {
+    /**
+     * Adds the keys that a remote presents now, and those that it wraps, where SFTP has none yet.
+     */
+    static String pin(String configuration, String remote) throws BackupException {
+        String pinned = configuration;
+        List<String> remotes = new ArrayList<>(List.of(remote));
+        for (int i = 0; i < remotes.size(); i++) {
+            pinned = pinOne(pinned, remotes.get(i));
+            WRAPPED.matcher(
+                            Rclone.setting(
+                                            configuration,
+                                            remotes.get(i),
+                                            "(?:remote|remotes|upstreams)")
+                                    .orElse(""))
+                    .results()
+                    .map(found -> found.group(1))
+                    .filter(name -> !remotes.contains(name))
+                    .forEachOrdered(remotes::add);
+        }
+        return pinned;
+    }
+
+    private static String pinOne(String configuration, String remote) throws BackupException {
         if (!Rclone.setting(configuration, remote, "type").equals(Optional.of("sftp"))
                 || Rclone.setting(configuration, remote, "(?:known_hosts_file|ssh|" + PINNED + ")")
                         .isPresent()) {
@@ -47,11 +72,8 @@ public final class SftpHostKeys {
                         .sorted()
                         .collect(Collectors.joining("|"));
         if (keys.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the host key of {0} is not checked: ssh-keyscan is missing or got no answer; set known_hosts_file",
-                    remote);
-            return configuration;
+            throw new BackupException(
+                    Phrase.of("backup.no-host-key", remote), Phrase.of("backup.get-host-key"));
         }
         return new StringBuilder(configuration)
                 .insert(

@@ -231,7 +231,8 @@ public final class RestoreSource implements ArchiveContent {
         try {
             reader(main.archive(), Optional.empty()).readLogs(visitor);
         } catch (BackupException e) {
-            if (!e.isDamage()) {
+            // Without stores, nothing else would be restored.
+            if (!e.isDamage() || manifest.databases().isEmpty()) {
                 throw e;
             }
             report(
@@ -242,7 +243,7 @@ public final class RestoreSource implements ArchiveContent {
         }
     }
 
-    @Override
+    /** Hands one store to a visitor. */
     public void readOnly(Store store, ArchiveReader.Visitor visitor) throws IOException {
         Optional<BackupException> failure = hand(store, visitor);
         if (failure.isPresent()) {

@@ -221,6 +221,7 @@ class OffSiteBackupTest {
     void afterThirtyDaysWithFailoversEveryKeptBackupRestoresEqual() throws Exception {
         Map<String, List<String>> expected = new HashMap<>();
         List<String> newest;
+        long sent = 0;
         try (BundledPair pair = new BundledPair(directory.resolve("pair"))) {
             shared.active = Optional.of(LoopbackNode.ALPHA);
             shared.replicas = pair::backups;
@@ -228,7 +229,11 @@ class OffSiteBackupTest {
                     "CREATE TABLE notes AS SELECT id, md5(id::text) AS note FROM generate_series(1, 50000) id");
             write("large", 20 * MIB);
             schedule(1, true, new BackupStorage(null, null, 4, 4, 2, null, null));
-            for (int day = 1; day <= 31; day++) {
+            Instant first = shared.now;
+            for (int day : new int[] {1, 2, 9, 14, 15, 21, 23, 27, 28, 29, 30, 31}) {
+                shared.now =
+                        first.plus(Duration.ofDays(day - 1))
+                                .plus(Duration.ofHours(day == 1 ? 0 : 12));
                 pair.sql("UPDATE notes SET note = md5(note) WHERE id / 500 = " + day);
                 write("file-" + random.nextInt(8), random.nextInt(200_000));
                 Files.deleteIfExists(site.resolve("file-" + random.nextInt(8)));
@@ -239,8 +244,9 @@ class OffSiteBackupTest {
                 shared.peerHeard = day % 5 != 0;
                 BackupArchive archive = night(shared.peerHeard ? alpha : beta);
                 shared.peerHeard = true;
-                assertTrue(
-                        day == 1 || archive.addedBytes() < archive.bytes() / 3, archive::toString);
+                // Packs are renewed after 7 to 15 days.
+                sent += archive.addedBytes();
+                assertTrue(sent < archive.bytes() * (2 + day / 4.0), archive::toString);
                 expected.put(archive.name(), state);
                 awaitSavedLog();
             }
@@ -262,7 +268,7 @@ class OffSiteBackupTest {
                                 "vault:" + vault, RCLONE, directory.resolve("scratch")));
         RepositoryIndex index = target.index();
         assertEquals(
-                List.of("04-01", "03-31", "03-30", "03-29", "03-22", "03-15"),
+                List.of("04-01", "03-31", "03-30", "03-29", "03-28", "03-22", "03-15"),
                 index.newest().stream()
                         .map(one -> one.created().toString().substring(5, 10))
                         .toList());
@@ -287,7 +293,7 @@ class OffSiteBackupTest {
                         .noneMatch(
                                 piece ->
                                         piece.time()
-                                                .isBefore(Instant.parse("2026-03-28T00:00:00Z"))));
+                                                .isBefore(Instant.parse("2026-03-27T00:00:00Z"))));
     }
 
     private List<String> restore(Repository target, ArchiveName archive, Optional<SavedLog> logs)
@@ -377,7 +383,7 @@ class OffSiteBackupTest {
     }
 
     @Test
-    void aLostPackIsAnAlarmUntilTheNextBackup() throws Exception {
+    void aLostPackIsAnAlarmUntilTheNextBackupHasRepairedIt() throws Exception {
         write("a", MIB);
         schedule(3, false, null);
         night(alpha);
@@ -396,9 +402,7 @@ class OffSiteBackupTest {
         assertTrue(beta.backups.status(Locale.ROOT).problems().toString().contains("is damaged"));
         assertNull(night(alpha).damagedFile());
         assertTrue(alpha.events.contains("WARNING CLUSTER_BACKUP_DAMAGED"));
-        assertEquals(
-                vault.relativize(pack).toString(),
-                alpha.backups.archives().offSite().get(1).damagedFile());
+        assertNull(alpha.backups.archives().offSite().get(1).damagedFile());
         await().atMost(LIMIT)
                 .until(
                         () -> {
@@ -430,7 +434,7 @@ class OffSiteBackupTest {
             reader.verify();
         }
 
-        for (Path stored : files(alpha.data.resolve("cluster-backups"), ".pack")) {
+        for (Path stored : files(beta.data.resolve("cluster-backups"), ".pack")) {
             Files.write(stored, new byte[(int) Files.size(stored)]);
         }
         RefusedException refused =

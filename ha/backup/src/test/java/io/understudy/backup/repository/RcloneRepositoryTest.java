@@ -1,6 +1,7 @@
 package io.understudy.backup.repository;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +13,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpServer;
 
 import io.understudy.backup.archive.BackupException;
+import io.understudy.backup.testing.LoopbackNode;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.ProgramSearch;
@@ -36,6 +38,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -111,12 +114,13 @@ class RcloneRepositoryTest {
     }
 
     @Test
-    void anArchiveCountsOnceItIsVerified() throws IOException {
+    void anArchiveIsConfirmedOnceItIsVerified() throws IOException {
         try (RcloneRepository target = target(PASSWORD)) {
             Files.writeString(
                     Files.createDirectory(served.resolve("site")).resolve(ARCHIVE), "cut");
-            assertEquals(List.of(), target.index().newest());
+            assertEquals(1, target.index().unconfirmed().size());
             target.put(ARCHIVE, source, bytes -> {});
+            assertEquals(Set.of(), target.index().unconfirmed());
             assertEquals(ARCHIVE, target.index().newest().get(0).toString());
             try (InputStream in = target.open(ARCHIVE)) {
                 assertArrayEquals(Files.readAllBytes(source), in.readAllBytes());
@@ -240,5 +244,21 @@ class RcloneRepositoryTest {
             assertArrayEquals(content, Files.readAllBytes(download.get().resolve("source")));
             assertArrayEquals(content, Files.readAllBytes(later.get().resolve("source")));
         }
+    }
+
+    @Test
+    void aWrappedSftpRemoteWithoutAHostKeyIsRefused() {
+        String configuration =
+                "[vault]\ntype = alias\nremote = nas:site\n[nas]\ntype = sftp\nhost = 127.0.0.1\nport = %d\n";
+        assertThrows(
+                BackupException.class,
+                () -> SftpHostKeys.pin(configuration.formatted(LoopbackNode.freePort()), "vault"));
+        assertFalse(
+                SftpHostKeys.fingerprints(
+                                assertDoesNotThrow(
+                                        () ->
+                                                SftpHostKeys.pin(
+                                                        configuration.formatted(port), "vault")))
+                        .isEmpty());
     }
 }
