@@ -142,6 +142,7 @@
         late-after: 26h
       jobs: [report.timer, /etc/cron.d/report]
       compare: [/etc/php]
+      local: [/var/cache/nms]
     - name: other
       home: beta
       ports: [443]
@@ -160,6 +161,10 @@
         - path: /var/www
           max-lag: 1m
           exclude: ["*.tmp"]
+      mirror: { paths: [/var/lib/other], size: 2G }
+      services:
+        - { name: names, kind: probe, probe: { udp: "127.0.0.1:53", preset: dns } }
+        - { name: echo, kind: probe, probe: { tcp: "127.0.0.1:7", send: hello, expect: hello } }
 - group: west
   nodes: [gamma]
   assignment: active-standby

@@ -38,7 +38,9 @@ check() {
     # A mail moves from the queue to the mailbox.
     grep -rah -o 'Subject: [a-z0-9]*' /var/spool/postfix/incoming /var/spool/postfix/active /var/spool/postfix/deferred || true
     grep -ah '^Subject: ' /var/mail/alice
-    named-checkzone -qj example.org /var/lib/bind/example.org
+    # The running server may replace the zone and its journal between the two reads.
+    zone='named-checkzone -j example.org /var/lib/bind/example.org'
+    $zone || { sleep 2; $zone; }
     dig +onesoa @127.0.0.1 example.org AXFR | grep -w TXT | cut -d. -f1
     slapcat | grep '^ou: '
     redis-cli -a $password --no-auth-warning info persistence | grep -q aof_last_write_status:ok

@@ -165,6 +165,7 @@ record HostSubsystem(
                                 resources.add(
                                         new PathMonitor(
                                                 context.data(),
+                                                context.wall(),
                                                 context.nanos(),
                                                 cluster.configurations()::groups)),
                                 cluster.hostChecks(),

@@ -18,7 +18,16 @@ abstract class ApplicationPair {
     /** Types a command that may take minutes. */
     String run(String host, String lines) {
         Command result = attempt(host, lines);
-        assertEquals(0, result.status(), () -> host + ": " + lines + "\n" + result.output());
+        assertEquals(
+                0,
+                result.status(),
+                () ->
+                        host
+                                + ": "
+                                + lines
+                                + "\n"
+                                + result.output()
+                                + attempt(host, "journalctl -n 30 -u understudy-node").output());
         return result.output().strip();
     }
 

@@ -125,7 +125,7 @@ class MirrorPowerLossIT extends ApplicationPair {
                 "before-restore-");
         acknowledged.removeIf(word -> word.startsWith("backupxsqlite"));
         assertAllPresent("the restore");
-        assertContains(run(active, "understudy db compare ledger"), "mirror");
+        assertContains(run(active, "understudy db compare ledger"), "has the same");
     }
 
     private void cutActive() throws IOException {

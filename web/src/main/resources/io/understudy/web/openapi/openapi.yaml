@@ -9710,6 +9710,12 @@ components:
           - "integer"
           - "null"
           format: "int32"
+        hold:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
     ClusterBackupContentCheck:
       type: "object"
       properties:
@@ -10428,6 +10434,12 @@ components:
           - "integer"
           - "null"
           format: "int32"
+        unreplicated:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
       required:
       - "expectedMillis"
       - "longestMillis"
@@ -14779,6 +14791,10 @@ components:
           type:
           - "string"
           - "null"
+        profile:
+          type:
+          - "string"
+          - "null"
         command:
           type:
           - "array"
@@ -14820,6 +14836,42 @@ components:
           items:
             type: "string"
         jobs:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        units:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        local:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        compare:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        mirror:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        copy:
+          type:
+          - "array"
+          - "null"
+          items:
+            type: "string"
+        without:
           type:
           - "array"
           - "null"
@@ -14878,6 +14930,10 @@ components:
           type:
           - "string"
           - "null"
+        profile:
+          type:
+          - "string"
+          - "null"
         digest:
           type:
           - "string"
@@ -14921,6 +14977,7 @@ components:
       enum:
       - "STARTING"
       - "PROTECTED"
+      - "INCOMPLETE"
       - "RELEASING"
       - "RELEASED"
       - "FAILED"

@@ -118,6 +118,9 @@ class PeerProtocolTest {
                         "call /casting/arm",
                         "call /copies/link",
                         "call /guard/supersede",
+                        "stream /cluster-backup/copy",
+                        "stream /cluster-backup/flaws",
+                        "stream /cluster-backup/notes",
                         "stream /host/check"),
                 newer,
                 "Callers of a new endpoint must cope with a peer that does not know it; then list it here.");

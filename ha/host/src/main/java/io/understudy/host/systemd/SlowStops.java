@@ -29,15 +29,16 @@ public final class SlowStops {
                 Files.createDirectories(DIRECTORY);
                 Files.write(file, new byte[0]);
                 Files.setLastModifiedTime(
-                        file, FileTime.from(Clock.systemUTC().instant().plus(limit)));
+                        file,
+                        FileTime.from(Files.getLastModifiedTime(file).toInstant().plus(limit)));
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "a stop of the node does not wait for " + unit, e);
         }
     }
 
-    public static boolean any() {
-        long now = Clock.systemUTC().millis();
+    public static boolean any(Clock wall) {
+        long now = wall.millis();
         return Stream.ofNullable(DIRECTORY.toFile().listFiles())
                 .flatMap(Stream::of)
                 .anyMatch(file -> file.lastModified() > now);

@@ -14,6 +14,7 @@ import io.understudy.core.view.EventView;
 import io.understudy.node.alarm.AlarmChecks;
 import io.understudy.node.face.ConfigurationView;
 import io.understudy.node.hostcheck.HostCheckRunner;
+import io.understudy.node.service.CronGate;
 import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.storage.replica.BaseBackups;
@@ -185,4 +186,12 @@ public interface NodeAccess {
 
     /** Returns the monotonic clock, in nanoseconds. */
     LongSupplier nanos();
+
+    /**
+     * Returns the file that has the content of a cron job, which is moved aside while it is
+     * protected.
+     */
+    default Path cronJobContent(String job) {
+        return CronGate.content(job);
+    }
 }

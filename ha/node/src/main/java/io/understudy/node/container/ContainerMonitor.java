@@ -1,6 +1,5 @@
 package io.understudy.node.container;
 
-import io.understudy.core.alarm.Fault;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.service.ContainerConfiguration;
@@ -9,8 +8,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.host.child.Children;
-import io.understudy.node.paths.PathMonitor;
-import io.understudy.node.paths.UsedPaths;
 import io.understudy.text.Phrase;
 
 import java.io.IOException;
@@ -111,26 +108,11 @@ public final class ContainerMonitor {
                 .toList();
     }
 
-    /**
-     * Returns an alarm for each writable volume that a failover would leave behind. Never blocks.
-     */
-    public List<Fault> unreplicated(InstanceConfiguration instance) {
+    /** Returns the last surveys of the containers that run here. Never blocks. */
+    public List<ContainerSurvey> running(InstanceConfiguration instance) {
         return instance.services().stream()
                 .flatMap(service -> survey(instance, service).stream())
-                .filter(survey -> !survey.runningId().isEmpty() && !instance.alone())
-                .flatMap(
-                        survey ->
-                                survey.unreplicated().stream()
-                                        .filter(path -> !UsedPaths.isAccountedFor(path, instance))
-                                        .map(
-                                                path ->
-                                                        PathMonitor.notReplicated(
-                                                                instance,
-                                                                node,
-                                                                path,
-                                                                Phrase.of(
-                                                                        "protect.by-volume",
-                                                                        survey.service()))))
+                .filter(survey -> !survey.runningId().isEmpty())
                 .toList();
     }
 

@@ -69,20 +69,22 @@ public final class PathMonitor implements AutoCloseable {
         /** The units by their users, for a process that is gone before its group can be read. */
         private final Map<Integer, String> unitsByUser = new ConcurrentHashMap<>();
 
-        private final Instant since = Clock.systemUTC().instant();
+        private final Instant since;
         private volatile long startedAt;
         private volatile long scannedAt;
 
         /** A database file in each copied directory that has one. */
         private volatile Map<String, Path> databases = Map.of();
 
-        Served(Supplier<InstanceConfiguration> instance, UnitGate gate) {
+        Served(Supplier<InstanceConfiguration> instance, UnitGate gate, Instant since) {
+            this.since = since;
             this.instance = instance;
             this.gate = gate;
         }
     }
 
     private final Path data;
+    private final Clock wall;
     private final LongSupplier nanos;
     private final Supplier<List<GroupConfiguration>> groups;
     private final Map<InstanceName, Served> served = new ConcurrentHashMap<>();
@@ -93,8 +95,10 @@ public final class PathMonitor implements AutoCloseable {
     private volatile long searchDue;
     private volatile Optional<Phrase> problem = Optional.empty();
 
-    public PathMonitor(Path data, LongSupplier nanos, Supplier<List<GroupConfiguration>> groups) {
+    public PathMonitor(
+            Path data, Clock wall, LongSupplier nanos, Supplier<List<GroupConfiguration>> groups) {
         this.data = data.toAbsolutePath();
+        this.wall = wall;
         this.nanos = nanos;
         this.groups = groups;
         this.searchDue = nanos.getAsLong();
@@ -105,7 +109,8 @@ public final class PathMonitor implements AutoCloseable {
         if (!instance.get().units().isEmpty() || !instance.get().jobs().isEmpty()) {
             Served one =
                     served.computeIfAbsent(
-                            instance.get().name(), any -> new Served(instance, gate));
+                            instance.get().name(),
+                            any -> new Served(instance, gate, wall.instant()));
             one.startedAt = nanos.getAsLong();
             one.scannedAt = one.startedAt - CONFIGURATION_EVERY.toNanos();
             watch();
@@ -161,7 +166,7 @@ public final class PathMonitor implements AutoCloseable {
                             ? one.gate.unitIn(access.group().get())
                             : Optional.of(access)
                                     .filter(FileEvents.Access::written)
-                                    .flatMap(PathMonitor::recentOwner)
+                                    .flatMap(this::recentOwner)
                                     .map(one.unitsByUser::get);
             if (unit.isPresent() && (access.written() || isStarting(one))) {
                 note(one.instance.get(), path, unit.get(), access.written());
@@ -169,11 +174,11 @@ public final class PathMonitor implements AutoCloseable {
         }
     }
 
-    private static Optional<Integer> recentOwner(FileEvents.Access access) {
+    private Optional<Integer> recentOwner(FileEvents.Access access) {
         try {
             Map<String, Object> file =
                     Files.readAttributes(access.descriptor(), "unix:uid,lastModifiedTime");
-            Instant since = Clock.systemUTC().instant().minus(JUST_WRITTEN);
+            Instant since = wall.instant().minus(JUST_WRITTEN);
             return Optional.of((Integer) file.get("uid"))
                     .filter(
                             any ->

@@ -11,10 +11,12 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.node.container.ContainerMonitor;
+import io.understudy.node.container.ContainerSurvey;
 import io.understudy.node.hostcheck.HostAnswers;
 import io.understudy.node.hostcheck.HostCheck;
 import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.node.paths.PathMonitor;
+import io.understudy.node.paths.UsedPaths;
 import io.understudy.node.service.HostChecks;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
@@ -173,8 +175,28 @@ public final class SurveyMonitor {
     private List<Fault> unreplicated(InstanceConfiguration instance) {
         return Stream.concat(
                         paths.faults(instance, node.get().name()).stream(),
-                        containers.unreplicated(instance).stream())
+                        unreplicatedVolumes(instance).stream())
                 .toList();
+    }
+
+    /** Returns an alarm for each writable volume that a failover would leave behind. */
+    private List<Fault> unreplicatedVolumes(InstanceConfiguration instance) {
+        List<Fault> faults = new ArrayList<>();
+        for (ContainerSurvey survey : containers.running(instance)) {
+            survey.unreplicated().stream()
+                    .filter(path -> !instance.alone() && !UsedPaths.isAccountedFor(path, instance))
+                    .forEach(
+                            path ->
+                                    faults.add(
+                                            PathMonitor.notReplicated(
+                                                    instance,
+                                                    node.get().name(),
+                                                    path,
+                                                    Phrase.of(
+                                                            "protect.by-volume",
+                                                            survey.service()))));
+        }
+        return faults;
     }
 
     private static InstanceConfiguration instanceOf(Proposal proposal) throws IOException {
@@ -287,7 +309,7 @@ public final class SurveyMonitor {
                                                             why)
                                                     .inInstance(name)
                                                     .onNode(self.value())));
-            faults.addAll(containers.unreplicated(instance));
+            faults.addAll(unreplicatedVolumes(instance));
             boolean comparable =
                     !(survey.files().isEmpty()
                             && survey.packages().isEmpty()

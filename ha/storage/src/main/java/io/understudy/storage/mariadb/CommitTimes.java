@@ -3,12 +3,12 @@ package io.understudy.storage.mariadb;
 import io.understudy.os.threads.Threads;
 
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -32,6 +32,9 @@ final class CommitTimes {
     /** Gives the end of the committed log. */
     interface End {
         long position() throws SQLException;
+
+        /** Returns the server's time. */
+        long millis() throws SQLException;
     }
 
     CommitTimes(End end) {
@@ -54,8 +57,8 @@ final class CommitTimes {
     private void run() {
         try {
             while (System.nanoTime() - wantedAt < LASTS.toNanos()) {
-                Thread.sleep(1000 - Clock.systemUTC().millis() % 1000);
-                long second = Clock.systemUTC().instant().getEpochSecond();
+                TimeUnit.MILLISECONDS.sleep(1000 - end.millis() % 1000);
+                long second = end.millis() / 1000;
                 long position = end.position();
                 // After RESET MASTER or a rebuild, the positions begin again.
                 seconds.tailMap(position, false).clear();

@@ -27,9 +27,19 @@ final class MariaDbBinaryLog extends BinaryLog {
 
     private final CommitTimes times =
             new CommitTimes(
-                    () -> {
-                        Committed end = committed();
-                        return CommitTimes.position(end.file(), end.offset());
+                    new CommitTimes.End() {
+                        @Override
+                        public long position() throws SQLException {
+                            Committed end = committed();
+                            return CommitTimes.position(end.file(), end.offset());
+                        }
+
+                        @Override
+                        public long millis() throws SQLException {
+                            return Long.parseLong(
+                                    own.value(
+                                            "SELECT CAST(unix_timestamp(now(3)) * 1000 AS SIGNED)"));
+                        }
                     });
 
     MariaDbBinaryLog(DatabasePlace place, AdoptedServer host, Connections own) {

@@ -245,7 +245,7 @@ class AdoptedPostgresTest extends AdoptionContract {
                 ALTER DATABASE postgres SET understudy.text_libraries = 'glibc 2.17';
                 """);
         String found =
-                "SELECT count(*) FROM generate_series(1, 200) i WHERE (SELECT true FROM names WHERE n = chr(65 + i % 58) || i COLLATE \"en-x-icu\")";
+                "SELECT count(*) FROM generate_series(1, 200) i WHERE (SELECT true FROM names WHERE n = (chr(65 + i % 58) || i) COLLATE \"en-x-icu\")";
         assertNotEquals(List.of("200"), alpha.sql(found));
         alpha.kill();
         beta.promote(2);

@@ -21,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -255,7 +256,7 @@ record NodeRole(
         try (ServiceManager systemd = ServiceManager.of(System.getenv())) {
             long end = System.nanoTime() + limit.toNanos();
             while (!isIdleWithin(process, Duration.ofSeconds(2))) {
-                if (SlowStops.any()) {
+                if (SlowStops.any(Clock.systemUTC())) {
                     end = System.nanoTime() + limit.toNanos();
                     systemd.extendStop(limit.plus(PARK_LIMIT).plusSeconds(15));
                 } else if (System.nanoTime() - end > 0) {
