@@ -79,12 +79,16 @@ abstract class ApplicationPair {
         onBoth(lines);
     }
 
-    void pairHosts() throws IOException, InterruptedException {
-        GuidePair pair = GuidePair.on(hosts);
+    void installPackage() throws IOException, InterruptedException {
         for (String node : Layout.NODES) {
             hosts.download(node, BuiltPackages.debs());
         }
         onBoth("apt install -y --no-install-recommends /tmp/understudy_*.deb; sync");
+    }
+
+    void pairHosts() throws IOException, InterruptedException {
+        GuidePair pair = GuidePair.on(hosts);
+        installPackage();
         pair.typeSetup(ALPHA, "understudy setup --name alpha --other beta@10.77.0.2 --yes");
         pair.typeSetup(BETA, "understudy join CODE");
         pair.awaitSetup();
