@@ -133,6 +133,8 @@ class ServerProfilesIT extends ApplicationPair {
         for (Server server : ALL) {
             await(ALPHA, "! systemctl is-enabled " + server.unit());
         }
+        await(ALPHA, "test -e /etc/cron.d/certbot.disabled");
+        run(ALPHA, "systemctl enable --now certbot.timer");
     }
 
     private void protectWithProfiles() {

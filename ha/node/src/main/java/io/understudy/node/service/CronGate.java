@@ -56,6 +56,14 @@ public record CronGate(LeaseGate gate, ControlGroup group) {
                         .orElse(file);
     }
 
+    /**
+     * Returns the name by which hosts compare a job. One that unprotect has disabled keeps its own.
+     */
+    public static String comparedAs(String job) {
+        Path content = content(job);
+        return content.equals(disabled(Path.of(job))) ? job : content.toString();
+    }
+
     /** Returns the lines of a job that are no comments, with one character for each byte. */
     public static List<String> lines(String job) throws IOException {
         return Files.readAllLines(content(job), ISO_8859_1).stream()

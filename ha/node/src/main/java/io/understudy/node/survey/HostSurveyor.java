@@ -94,9 +94,8 @@ record HostSurveyor(HostChecks host) {
                                 .map(Path::of)
                                 .toList());
         for (String job : instance.cronJobs()) {
-            Path content = CronGate.content(job);
-            if (Files.exists(content)) {
-                hashes.add(content.toString(), String.join("\n", CronGate.lines(job)));
+            if (Files.exists(CronGate.content(job))) {
+                hashes.add(CronGate.comparedAs(job), String.join("\n", CronGate.lines(job)));
             }
         }
         installed.addAll(compared);
