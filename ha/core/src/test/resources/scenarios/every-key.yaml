@@ -157,14 +157,14 @@
           ttl: 30s
           targets: { alpha: ["192.0.2.1"], beta: ["192.0.2.2", "2001:db8::2"] }
         hook: { run: [/cloud-address], limit: 20s }
+      services:
+        - { name: names, kind: probe, probe: { udp: "127.0.0.1:53", preset: dns }, critical: true, delay: 5s }
+        - { name: echo, kind: probe, probe: { tcp: "127.0.0.1:7", send: hello, expect: hello }, critical: true, delay: 5s }
       files:
         - path: /var/www
           max-lag: 1m
           exclude: ["*.tmp"]
       mirror: { paths: [/var/lib/other], size: 2G }
-      services:
-        - { name: names, kind: probe, probe: { udp: "127.0.0.1:53", preset: dns } }
-        - { name: echo, kind: probe, probe: { tcp: "127.0.0.1:7", send: hello, expect: hello } }
 - group: west
   nodes: [gamma]
   assignment: active-standby

@@ -4,18 +4,21 @@ import static io.understudy.systemtests.BareHosts.CLIENT;
 import static io.understudy.systemtests.DebianDatabases.PSQL;
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.web.browser.Browser;
-import java.io.IOException;
-import java.net.URI;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A new user protects Debian's nginx in a browser, sees it fail over, and unpairs the nodes. */
 @Tag("system")
@@ -80,9 +83,9 @@ class ProtectApplicationIT extends AdoptedPair {
         user.keeps("protect-unit");
         user.clicks(NEXT);
 
-        user.types("field-directories", "/var/www\n/srv/missing");
+        user.types("field-directories", "/var/www\nsrv/shop");
         user.clicks(NEXT);
-        user.reads("#about-directories", "beta: /srv/missing does not exist");
+        user.reads("#about-directories", "srv/shop cannot be replicated");
         user.types("field-directories", "/var/www\n/etc/nginx");
         user.types("field-address", "10.77.0.4/24");
         user.submits(NEXT, "is in use by another host");
@@ -93,7 +96,7 @@ class ProtectApplicationIT extends AdoptedPair {
         user.keeps("protected");
 
         assertEquals(ALPHA, hosts.type(CLIENT, GET));
-        assertEquals(BETA, hosts.type(BETA, "cat /var/www/.understudy/set-aside/*/html/page.txt"));
+        assertEquals(BETA, hosts.type(BETA, "cat /var/www/html/page.txt"));
     }
 
     private void failOver() {

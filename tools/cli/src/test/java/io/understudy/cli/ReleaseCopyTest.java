@@ -5,15 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.os.files.ReleaseCache;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Optional;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** The launcher script of an installed release, with a Java that prints its home's jar. */
 class ReleaseCopyTest {
@@ -116,7 +118,7 @@ class ReleaseCopyTest {
         "radius import --users x, 1g release 2",
         "config import dbman x, 1g release 2",
         "--lang=en alarms check, 96m release 2",
-        "backup create x, 128m release 2",
+        "backup create x, 512m release 2",
         "backup standby check x, 64m release 2",
     })
     void theCommandDecidesOnHeapPriorityAndRelease(String command, String start) throws Exception {

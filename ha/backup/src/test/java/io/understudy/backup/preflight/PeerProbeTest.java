@@ -2,22 +2,25 @@ package io.understudy.backup.preflight;
 
 import static io.understudy.backup.testing.LoopbackNode.ALPHA;
 import static io.understudy.backup.testing.LoopbackNode.BETA;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.understudy.backup.testing.LoopbackNode;
 import io.understudy.core.copy.Finding;
 import io.understudy.testsupport.Timing;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class PeerProbeTest {
 
@@ -83,7 +86,7 @@ class PeerProbeTest {
         Finding<PeerProbe.Rounds> rounds = new PeerProbe(alpha).rounds(BETA);
         assertTrue(rounds.value().isEmpty());
         assertEquals(
-                "beta failed to answer /copies/preflight: beta does not know /copies/preflight.",
+                "beta failed to answer /copies/link: beta does not know /copies/link.",
                 rounds.problem().toString());
     }
 }

@@ -59,7 +59,7 @@ class ExchangeProberTest {
 
             assertEquals(Optional.empty(), failure("{" + target + "}", LONG));
             assertEquals(
-                    Optional.of("heard.no-answer"),
+                    Optional.of("heard.probe-silent"),
                     failure("{" + target + ", send: hello}", Duration.ofMillis(200)));
         }
     }

@@ -11,6 +11,14 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.Realms;
 import io.understudy.aaa.store.RadiusTables;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -21,12 +29,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two servers, one real database, and records in every order. */
 @Tag("servers")
@@ -342,13 +344,14 @@ class DeliveryTest {
         try (Journal alpha = journal("alpha")) {
             deliver(alpha, "alpha");
         }
+        String next = postgres.query("SELECT version + 1 FROM understudy_policy");
         postgres.query(
                 "CREATE ROLE clerk; GRANT USAGE ON SCHEMA public TO clerk;"
                         + " GRANT INSERT ON radcheck TO clerk;"
                         + " GRANT USAGE ON SEQUENCE radcheck_id_seq TO clerk; SET ROLE clerk;"
                         + " CREATE TEMPORARY TABLE understudy_policy (version bigint);"
                         + " INSERT INTO radcheck (username) VALUES ('alice')");
-        assertEquals("2", postgres.query("SELECT version FROM understudy_policy"));
+        assertEquals(next, postgres.query("SELECT version FROM understudy_policy"));
     }
 
     private static LoginRecord login(String user, String address) {

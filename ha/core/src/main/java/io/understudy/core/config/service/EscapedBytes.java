@@ -2,7 +2,8 @@ package io.understudy.core.config.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,19 +20,19 @@ public final class EscapedBytes {
 
     /** Returns the bytes; empty if the text has an unknown escape. */
     public static Optional<byte[]> parse(String text) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ByteBuffer bytes = ByteBuffer.allocate(text.getBytes(UTF_8).length);
         Matcher piece = PIECE.matcher(text);
         for (int at = 0; at < text.length(); at = piece.end()) {
             if (!piece.region(at, text.length()).lookingAt()) {
                 return Optional.empty();
             } else if (piece.group(1) != null) {
-                bytes.writeBytes(piece.group(1).getBytes(UTF_8));
+                bytes.put(piece.group(1).getBytes(UTF_8));
             } else if (piece.group(2) != null) {
-                bytes.write(Integer.parseInt(piece.group(2), 16));
+                bytes.put((byte) Integer.parseInt(piece.group(2), 16));
             } else {
-                bytes.writeBytes(piece.group().translateEscapes().getBytes(UTF_8));
+                bytes.put(piece.group().translateEscapes().getBytes(UTF_8));
             }
         }
-        return Optional.of(bytes.toByteArray());
+        return Optional.of(Arrays.copyOf(bytes.array(), bytes.position()));
     }
 }
