@@ -43,11 +43,12 @@ Type=oneshot
 ExecStart=/bin/sh -c 'echo run >>/var/log/intake'
 END
 cat >queue.service <<'END'
+[Unit]
+StartLimitIntervalSec=0
 [Service]
 ExecStart=/bin/sh -c 'echo run >>/var/log/queue'
 Restart=always
 RestartSec=1
-StartLimitIntervalSec=0
 END
 crontab -u desk - <<'END'
 WHO=the desk

@@ -1,9 +1,12 @@
 #!/bin/sh
-# Adds an SQLite application to the servers of servers.sh, and reads what writers.py has stored.
+# Installs an SQLite application, and reads what writers.py has stored in it and in servers.sh's servers.
 #   install | check
 set -eu
 
 install_ledger() {
+    echo 'deb [trusted=yes] file:/srv/packages ./' >/etc/apt/sources.list
+    apt-get -qq update
+    DEBIAN_FRONTEND=noninteractive apt-get -qq install --no-install-recommends python3
     cat >/usr/local/bin/ledger <<'END'
 #!/usr/bin/python3
 import socket, sqlite3

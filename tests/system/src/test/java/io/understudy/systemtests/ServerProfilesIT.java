@@ -215,9 +215,9 @@ class ServerProfilesIT extends ApplicationPair {
         run(ALPHA, "understudy protect /root/desk.yaml --unit queue --yes");
         onBoth("rm -f /var/log/queue /var/log/intake");
         run(BETA, "systemctl start desk desk.socket intake.path queue");
-        run(ALPHA, "echo >/var/lib/desk/intake");
+        run(ALPHA, "rm -f /var/lib/desk/cron; echo >/var/lib/desk/intake");
         await(ALPHA, "grep 'desk, the desk, 100%' /var/lib/desk/cron");
-        run(ALPHA, "test -s /var/log/intake -a -s /var/log/queue");
+        await(ALPHA, "test -s /var/log/intake -a -s /var/log/queue");
         run(
                 BETA,
                 "test ! -e /var/log/intake -a ! -e /var/log/queue -a -z \"$(ss -Hltn sport 7000)\"");

@@ -140,8 +140,12 @@ class RcloneRepositoryTest {
         assertTrue(
                 denied.contains("unable to authenticate") && !denied.contains("another-password"),
                 denied);
+        RcloneRepository known = target(PASSWORD);
+        known.put(ARCHIVE, source, bytes -> {});
         stop();
-        String away = refusal(target(PASSWORD));
+        String unknown = refusal(target(PASSWORD));
+        assertTrue(unknown.contains("host key of vault cannot be checked"), unknown);
+        String away = refusal(known);
         assertTrue(away.contains("vault:site") && away.contains("connection refused"), away);
     }
 
