@@ -34,8 +34,12 @@ def commits(directory):
 
 LOADS = {
     "SQLite commits a second": commits,
-    "small files unpacked and synced a second": lambda d: timed(20000, f"tar -xmf small.tar -C {d} && sync -f {d}"),
-    "a large write, MB/s": lambda d: timed(500, f"dd if=/dev/zero of={d}/big bs=1M count=500 conv=fsync status=none"),
+    "small files unpacked and synced a second": lambda d: timed(
+        20000, f"tar -xmf small.tar -C {d} && sync -f {d}"
+    ),
+    "a large write, MB/s": lambda d: timed(
+        500, f"dd if=/dev/zero of={d}/big bs=1M count=500 conv=fsync status=none"
+    ),
     "cached reads, MB/s": lambda d: [timed(500, f"cat {d}/big >/dev/null") for _ in range(2)][1],
 }
 

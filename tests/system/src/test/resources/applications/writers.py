@@ -1,4 +1,4 @@
-"""Writes numbered entries to five servers until it is killed, and prints each that was acknowledged.
+"""Writes numbered entries to five servers until it is killed, and prints the acknowledged ones.
 
 usage: writers.py PREFIX MAIL BIND LDAP REDIS SQLITE (the last five are addresses)
 """
@@ -27,13 +27,15 @@ def ask(address, port, request, kind=socket.SOCK_STREAM, answers=1):
 
 def mail(address, word):
     with smtplib.SMTP(address, local_hostname="client.example.org", timeout=3) as server:
-        return not server.sendmail("bob@example.net", "sales@example.org", f"Subject: {word}\r\n\r\nText")
+        text = f"Subject: {word}\r\n\r\nText"
+        return not server.sendmail("bob@example.net", "sales@example.org", text)
 
 
 def bind(address, word):
     """Adds a TXT record (RFC 2136)."""
     zone = b"\x07example\x03org\x00"
-    record = bytes([len(word)]) + word.encode() + zone + struct.pack("!HHIH", 16, 1, 60, 2) + b"\x01x"
+    name = bytes([len(word)]) + word.encode() + zone
+    record = name + struct.pack("!HHIH", 16, 1, 60, 2) + b"\x01x"
     update = struct.pack("!6H", 1, 5 << 11, 1, 0, 1, 0) + zone + struct.pack("!HH", 6, 1) + record
     return ask(address, 53, [update], socket.SOCK_DGRAM)[3] & 15 == 0
 

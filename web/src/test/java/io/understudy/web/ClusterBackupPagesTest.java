@@ -1,7 +1,6 @@
 package io.understudy.web;
 
 import static io.understudy.web.ConsoleUser.MARKUP;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -15,14 +14,6 @@ import io.understudy.core.view.ClusterBackupView.StoreCoverage;
 import io.understudy.core.view.ClusterBackupView.StoreKind;
 import io.understudy.web.backup.FakeClusterBackups;
 import io.understudy.web.browser.Browser;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +22,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The Backups page and the overview's warning in a browser. */
 @Tag("servers")

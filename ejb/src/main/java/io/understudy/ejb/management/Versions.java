@@ -2,7 +2,6 @@ package io.understudy.ejb.management;
 
 import io.understudy.os.io.Digests;
 import io.understudy.part.control.ServiceException;
-
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;

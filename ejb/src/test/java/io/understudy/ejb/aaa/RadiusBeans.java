@@ -18,18 +18,16 @@ import io.understudy.ejb.management.BeanContainer;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.SheetReport;
-
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
 
 /** Base class of tests that call the service beans, with empty tables in a real database. */
 @Tag("servers")

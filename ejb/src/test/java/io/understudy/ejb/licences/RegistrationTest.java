@@ -4,14 +4,12 @@ import static io.understudy.ejb.licences.LicenceBench.ROOT;
 import static io.understudy.ejb.licences.LicenceBench.VIRTUAL;
 import static io.understudy.ejb.licences.LicenceBench.json;
 import static io.understudy.ejb.licences.LicenceBench.refusal;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-
 import io.understudy.ejb.licences.account.AccountCaller;
 import io.understudy.ejb.licences.account.EntitlementRequest;
 import io.understudy.ejb.licences.account.LicenceAccountRequest;
@@ -27,17 +25,6 @@ import io.understudy.licences.wire.ProductRefusal;
 import io.understudy.licences.wire.RegistrationAnswer;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.store.PartPostgres;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
@@ -64,6 +51,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Products at a real licence server: what is counted once, and what is refused. */
 @Tag("servers")

@@ -17,7 +17,6 @@ import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.service.UnitGate;
 import io.understudy.node.survey.SurveyMonitor;
 import io.understudy.os.files.DurableFile;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,6 @@ import io.understudy.core.timing.Timers;
 import io.understudy.node.configuration.Configurations;
 import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.os.io.ResourceStack;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -18,7 +18,6 @@ import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.split.SplitRepository;
 import io.understudy.node.status.EventTimes;
 import io.understudy.storage.replica.DatabaseReplica;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -40,7 +40,6 @@ import io.understudy.os.io.ResourceStack;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.directory.FileReplication;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,6 @@ import io.understudy.node.recovery.Recoveries;
 import io.understudy.storage.mirror.MirrorPlace;
 import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.text.ShellWord;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

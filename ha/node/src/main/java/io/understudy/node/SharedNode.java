@@ -37,7 +37,6 @@ import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.text.Phrase;
-
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;

@@ -13,7 +13,6 @@ import io.understudy.node.split.SplitRecorder;
 import io.understudy.node.split.SplitRepository;
 import io.understudy.node.split.SplitService;
 import io.understudy.storage.data.SplitCopies;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

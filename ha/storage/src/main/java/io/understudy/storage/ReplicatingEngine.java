@@ -9,7 +9,6 @@ import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
-
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;

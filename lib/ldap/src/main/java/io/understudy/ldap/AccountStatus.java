@@ -1,7 +1,6 @@
 package io.understudy.ldap;
 
 import com.unboundid.ldap.sdk.Entry;
-
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.understudy.systemtests;
 import io.understudy.systemtests.lab.Lab;
 import io.understudy.systemtests.lab.Tool;
 import io.understudy.systemtests.lab.Wires;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

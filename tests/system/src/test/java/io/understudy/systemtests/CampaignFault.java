@@ -3,7 +3,6 @@ package io.understudy.systemtests;
 import static io.understudy.systemtests.Layout.WITNESS;
 
 import io.understudy.systemtests.lab.Wires;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

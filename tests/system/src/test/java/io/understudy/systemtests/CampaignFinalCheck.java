@@ -2,13 +2,11 @@ package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
 import static io.understudy.systemtests.Layout.BETA;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.understudy.systemtests.CampaignNotes.Note;
 import io.understudy.systemtests.lab.ClientLoop;
 import io.understudy.systemtests.lab.Lab;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

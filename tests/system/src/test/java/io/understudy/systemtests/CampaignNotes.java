@@ -1,7 +1,6 @@
 package io.understudy.systemtests;
 
 import static io.understudy.systemtests.Layout.ALPHA;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.systemtests.NotesConnection.Answer;
 import io.understudy.systemtests.lab.ClientLoop;
 import io.understudy.systemtests.lab.Wires;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -96,7 +96,6 @@ import io.understudy.cli.split.SplitCommands;
 import io.understudy.cli.support.SupportCommand;
 import io.understudy.cli.witness.WitnessCommands;
 import io.understudy.core.view.SavedInfos;
-
 import java.util.function.Function;
 
 /** Every command with its path, in the order of the help. */

@@ -10,7 +10,6 @@ import io.understudy.node.face.ProtectionPlan.PlanEntry;
 import io.understudy.node.face.ProtectionProgress;
 import io.understudy.node.face.ProtectionProgress.ProtectionStage;
 import io.understudy.text.Phrase;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -19,11 +19,9 @@ import io.understudy.ejb.management.ReadOnly;
 import io.understudy.ejb.management.Versions;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.control.ServiceException.Kind;
-
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
-
 import java.util.List;
 
 /** Reads and replaces all check and reply attributes of a user or group. */

@@ -3,7 +3,6 @@ package io.understudy.ejb.aaa.group;
 import io.understudy.ejb.aaa.rule.AccessPolicy;
 import io.understudy.ejb.aaa.rule.AttributeRule;
 import io.understudy.ejb.management.Versions;
-
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

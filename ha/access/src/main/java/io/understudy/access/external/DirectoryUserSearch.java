@@ -9,12 +9,10 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
-
 import io.understudy.access.account.model.DirectorySettings;
 import io.understudy.access.account.model.ExternalName;
 import io.understudy.ldap.AccountStatus;
 import io.understudy.ldap.LdapSession;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

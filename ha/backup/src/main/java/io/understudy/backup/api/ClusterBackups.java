@@ -10,7 +10,6 @@ import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
-
 import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,6 @@ package io.understudy.backup.archive;
 import io.understudy.backup.set.BlockReader;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;

@@ -2,14 +2,12 @@ package io.understudy.backup.archive;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.understudy.cluster.configuration.Document;
 import io.understudy.cluster.join.HostFile;
 import io.understudy.cluster.peer.PeerJson;
 import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.peer.VersionSkew;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

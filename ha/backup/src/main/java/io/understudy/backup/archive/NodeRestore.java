@@ -18,7 +18,6 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;

@@ -19,7 +19,6 @@ import io.understudy.core.config.parse.SavedText;
 import io.understudy.core.join.OpenSeat;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -6,7 +6,6 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.storage.snapshot.DatabaseFileName;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -12,7 +12,6 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
-
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

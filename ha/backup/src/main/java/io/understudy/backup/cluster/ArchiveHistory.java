@@ -1,7 +1,6 @@
 package io.understudy.backup.cluster;
 
 import io.understudy.backup.repository.ArchiveName;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -22,7 +22,6 @@ import io.understudy.node.task.JobHandle;
 import io.understudy.node.task.RunningJob;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -18,7 +18,6 @@ import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.storage.snapshot.Scratch;
-
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -19,7 +19,6 @@ import io.understudy.core.database.UncopiedTables;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

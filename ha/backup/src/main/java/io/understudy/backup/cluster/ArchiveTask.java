@@ -17,7 +17,6 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.os.io.Streams;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -6,7 +6,6 @@ import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.time.Schedule;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

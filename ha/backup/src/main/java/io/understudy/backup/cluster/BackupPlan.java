@@ -12,7 +12,6 @@ import io.understudy.core.view.ClusterBackupView.BackupSchedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.core.view.ClusterBackupView.StoreCoverage;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;

@@ -11,7 +11,6 @@ import io.understudy.node.face.MajorityWait;
 import io.understudy.node.face.RefusedException;
 import io.understudy.os.files.DurableFile;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

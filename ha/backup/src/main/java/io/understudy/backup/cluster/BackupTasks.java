@@ -16,7 +16,6 @@ import io.understudy.node.task.ScheduledTask;
 import io.understudy.node.task.ScheduledTask.Timing;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

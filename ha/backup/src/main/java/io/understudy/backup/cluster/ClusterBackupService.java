@@ -34,7 +34,6 @@ import io.understudy.storage.replica.PeriodicTask;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -5,7 +5,6 @@ import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.run.Run;
 import io.understudy.backup.run.RunPart;
 import io.understudy.node.access.NodeAccess;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -15,7 +15,6 @@ import io.understudy.storage.compare.Fingerprints;
 import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
-
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -17,7 +17,6 @@ import io.understudy.core.config.service.ServiceKind;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.PhrasedIOException;
 import io.understudy.text.TextDecoder;
-
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;

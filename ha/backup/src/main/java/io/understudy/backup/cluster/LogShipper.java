@@ -14,7 +14,6 @@ import io.understudy.node.access.NodeAccess;
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.DatabaseException;
-
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;

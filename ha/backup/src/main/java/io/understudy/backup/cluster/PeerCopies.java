@@ -16,7 +16,6 @@ import io.understudy.os.files.PrivateFiles;
 import io.understudy.os.io.Streams;
 import io.understudy.storage.snapshot.Scratch;
 import io.understudy.text.Phrase;
-
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

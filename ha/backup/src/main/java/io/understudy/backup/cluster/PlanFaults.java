@@ -6,7 +6,6 @@ import io.understudy.core.time.Schedule;
 import io.understudy.core.view.ClusterBackupView.BackupState;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

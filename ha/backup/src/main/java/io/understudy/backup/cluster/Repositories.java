@@ -22,7 +22,6 @@ import io.understudy.os.files.PrivateFiles;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

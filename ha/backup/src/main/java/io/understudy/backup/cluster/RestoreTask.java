@@ -23,7 +23,6 @@ import io.understudy.core.view.ClusterBackupView.RestoredDatabaseView;
 import io.understudy.node.face.RefusedException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -2,7 +2,6 @@ package io.understudy.backup.cluster;
 
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.core.time.Schedule;
-
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;

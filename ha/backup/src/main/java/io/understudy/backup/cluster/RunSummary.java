@@ -10,7 +10,6 @@ import io.understudy.core.view.CopyRunView;
 import io.understudy.core.view.TasksView.TaskOutcome;
 import io.understudy.core.view.TasksView.TaskResult;
 import io.understudy.text.Phrase;
-
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.understudy.backup.cluster;
 
 import io.understudy.os.io.SegmentedOutput;
 import io.understudy.os.io.Streams;
-
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

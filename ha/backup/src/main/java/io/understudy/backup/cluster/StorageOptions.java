@@ -4,7 +4,6 @@ import io.understudy.backup.repository.Bandwidth;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.view.ClusterBackupView.BackupStorage;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -21,7 +21,6 @@ import io.understudy.storage.snapshot.Dump;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -6,7 +6,6 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.view.ClusterBackupView.StoreKind;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.Phrase;
-
 import java.util.List;
 
 /** The databases and directories of the configuration in force. */

@@ -2,7 +2,6 @@ package io.understudy.backup.pack;
 
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.os.io.ChunkingOutputStream;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

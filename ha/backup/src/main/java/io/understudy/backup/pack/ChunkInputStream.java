@@ -2,7 +2,6 @@ package io.understudy.backup.pack;
 
 import io.understudy.os.io.Seekable;
 import io.understudy.os.io.SegmentedOutput;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -3,7 +3,6 @@ package io.understudy.backup.pack;
 import io.understudy.backup.archive.ArchiveKey;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.os.io.ChunkingOutputStream;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,7 +4,6 @@ import io.understudy.backup.archive.EntrySink;
 import io.understudy.backup.archive.EntryWriter;
 import io.understudy.os.io.ChunkingOutputStream;
 import io.understudy.os.io.SegmentedOutput;
-
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -5,7 +5,6 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
-
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,6 @@
 package io.understudy.backup.pack;
 
 import io.understudy.os.files.DurableFile;
-
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -11,7 +11,6 @@ import io.understudy.backup.repository.ArchiveName;
 import io.understudy.backup.repository.Repository;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.Scratch;
-
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,6 @@
 package io.understudy.backup.pack;
 
 import io.understudy.backup.repository.ArchiveName;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -11,7 +11,6 @@ import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RepositoryIndex;
 import io.understudy.os.files.DurableFile;
 import io.understudy.storage.snapshot.Scratch;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

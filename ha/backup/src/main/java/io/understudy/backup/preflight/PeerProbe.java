@@ -10,7 +10,6 @@ import io.understudy.core.copy.LinkFacts.Port;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

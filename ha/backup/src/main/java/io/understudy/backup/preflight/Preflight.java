@@ -24,7 +24,6 @@ import io.understudy.node.hostcheck.HostAnswers;
 import io.understudy.node.hostcheck.HostCheck;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.OffsetDateTime;

@@ -4,7 +4,6 @@ import io.understudy.backup.archive.BackupException;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

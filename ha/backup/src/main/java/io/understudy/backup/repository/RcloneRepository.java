@@ -9,7 +9,6 @@ import io.understudy.os.io.Streams;
 import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.Scratch;
 import io.understudy.text.Phrase;
-
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.FilterInputStream;

@@ -1,7 +1,6 @@
 package io.understudy.backup.repository;
 
 import io.understudy.backup.archive.Store;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

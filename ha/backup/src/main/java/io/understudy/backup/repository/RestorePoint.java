@@ -3,7 +3,6 @@ package io.understudy.backup.repository;
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.archive.Store;
 import io.understudy.text.Phrase;
-
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;

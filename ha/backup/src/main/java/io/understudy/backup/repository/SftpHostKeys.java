@@ -5,7 +5,6 @@ import io.understudy.host.rclone.Rclone;
 import io.understudy.os.io.Digests;
 import io.understudy.os.process.Command;
 import io.understudy.text.Phrase;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

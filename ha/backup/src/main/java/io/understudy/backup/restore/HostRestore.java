@@ -25,7 +25,6 @@ import io.understudy.storage.snapshot.EngineException;
 import io.understudy.storage.snapshot.LoadingDump;
 import io.understudy.storage.snapshot.Snapshots;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -14,7 +14,6 @@ import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.directory.BackupInput;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;

@@ -9,7 +9,6 @@ import io.understudy.backup.repository.Repository;
 import io.understudy.backup.repository.RestorePoint;
 import io.understudy.os.io.Streams;
 import io.understudy.text.Phrase;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

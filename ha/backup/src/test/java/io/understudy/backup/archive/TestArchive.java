@@ -9,7 +9,6 @@ import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.node.NodeFile;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.node.NodeName;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -21,7 +21,6 @@ import io.understudy.storage.replica.BaseBackups;
 import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.text.Phrase;
-
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

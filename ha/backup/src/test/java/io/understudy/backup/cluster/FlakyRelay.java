@@ -3,7 +3,6 @@ package io.understudy.backup.cluster;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.understudy.os.threads.Threads;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

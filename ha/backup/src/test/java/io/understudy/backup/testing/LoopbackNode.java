@@ -29,7 +29,6 @@ import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -9,7 +9,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.time.Moment;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

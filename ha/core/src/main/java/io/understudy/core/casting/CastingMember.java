@@ -8,7 +8,6 @@ import io.understudy.core.casting.Transition.Cause;
 import io.understudy.core.lease.LeaseQuorum;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

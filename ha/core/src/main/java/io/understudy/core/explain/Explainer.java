@@ -10,7 +10,6 @@ import io.understudy.core.view.Headline;
 import io.understudy.core.view.PromotableView;
 import io.understudy.core.view.Redundancy;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,6 @@ import io.understudy.core.timing.Outage;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.MoveView;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -5,7 +5,6 @@ import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
-
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;

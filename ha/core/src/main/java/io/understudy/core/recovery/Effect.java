@@ -4,7 +4,6 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.time.Moment;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.understudy.core.recovery;
 
 import io.understudy.core.ledger.Reason;
-
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

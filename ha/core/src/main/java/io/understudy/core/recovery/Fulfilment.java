@@ -3,7 +3,6 @@ package io.understudy.core.recovery;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
 import io.understudy.core.timing.Timers;
-
 import java.time.Duration;
 import java.util.Optional;
 

@@ -3,7 +3,6 @@ package io.understudy.core.recovery;
 import io.understudy.core.ledger.Reason;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
-
 import java.util.Optional;
 
 /** The progress of a start, a stop or a move of the instance, and the last move that failed. */

@@ -4,7 +4,6 @@ import io.understudy.core.database.DatabaseFacts;
 import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.ledger.Reason;
 import io.understudy.text.Phrase;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

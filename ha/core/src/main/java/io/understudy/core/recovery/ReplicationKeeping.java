@@ -7,7 +7,6 @@ import io.understudy.core.ledger.LedgerEntry;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.peer.Contact;
 import io.understudy.core.time.Moment;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,6 @@ import io.understudy.core.peer.Contact;
 import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.time.Moment;
-
 import java.util.List;
 import java.util.Optional;
 

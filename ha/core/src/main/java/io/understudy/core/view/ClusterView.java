@@ -3,7 +3,6 @@ package io.understudy.core.view;
 import io.understudy.core.state.Gravity;
 import io.understudy.text.EnglishInJson;
 import io.understudy.text.Phrase;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -6,12 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.understudy.core.lease.LeaseSummary;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.time.Moment;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class CastingMemberTest {
 

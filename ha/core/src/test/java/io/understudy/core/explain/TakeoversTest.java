@@ -11,11 +11,9 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.MoveView;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /** The one estimate of a takeover. */
 class TakeoversTest {

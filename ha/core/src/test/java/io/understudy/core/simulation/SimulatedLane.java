@@ -9,7 +9,6 @@ import io.understudy.core.recovery.Settings;
 import io.understudy.core.recovery.Step;
 import io.understudy.core.recovery.StepOutcome;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.Optional;
 

@@ -2,10 +2,8 @@ package io.understudy.host.file;
 
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
-
 import io.understudy.host.process.ControlGroup;
 import io.understudy.os.threads.Threads;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -2,7 +2,6 @@ package io.understudy.host.file;
 
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.IntUnaryOperator;

@@ -6,7 +6,6 @@ import io.understudy.host.address.AddressKeeper;
 import io.understudy.host.load.HostLoad;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.Enclosure;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,6 @@ package io.understudy.host.packages;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

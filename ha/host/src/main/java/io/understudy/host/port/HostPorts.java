@@ -2,7 +2,6 @@ package io.understudy.host.port;
 
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.host.address.Sockets;
-
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,7 @@
 package io.understudy.host.port;
 
 import com.sun.jna.LastErrorException;
-
 import io.understudy.host.address.Sockets;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -3,7 +3,6 @@ package io.understudy.host.port;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.host.address.Sockets;
 import io.understudy.host.port.NftTable.Kind;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.understudy.core.node.NodeName;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

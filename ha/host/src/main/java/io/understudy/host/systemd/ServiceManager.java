@@ -1,7 +1,6 @@
 package io.understudy.host.systemd;
 
 import io.understudy.os.threads.Threads;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -8,7 +8,6 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.load.HostLoad;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -19,7 +19,6 @@ import io.understudy.node.task.TaskScheduler;
 import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.storage.replica.BaseBackups;
 import io.understudy.text.Phrase;
-
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;

@@ -14,7 +14,6 @@ import io.understudy.core.time.DurationText;
 import io.understudy.node.hostcheck.Findings;
 import io.understudy.node.hostcheck.HostCheck;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,6 @@ import io.understudy.core.address.HostInterface;
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.hostcheck.HostCheckRunner;
-
 import java.util.List;
 import java.util.Optional;
 

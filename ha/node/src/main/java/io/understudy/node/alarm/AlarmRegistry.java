@@ -11,7 +11,6 @@ import io.understudy.core.view.ClearedAlarm;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.Headline;
 import io.understudy.node.face.Alarms;
-
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayDeque;

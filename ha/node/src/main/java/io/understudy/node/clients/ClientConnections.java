@@ -17,7 +17,6 @@ import io.understudy.host.thread.CommonBeat;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

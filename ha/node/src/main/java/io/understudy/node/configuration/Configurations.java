@@ -34,7 +34,6 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.node.hostcheck.Findings;
 import io.understudy.text.Messages;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -9,7 +9,6 @@ import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.node.hostcheck.Findings;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.understudy.node.configuration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
@@ -21,7 +20,6 @@ import io.understudy.node.hostcheck.Findings;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.BundledCommand;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -3,7 +3,6 @@ package io.understudy.node.configuration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.node.hostcheck.Findings;
-
 import java.util.List;
 import java.util.Map;
 

@@ -10,7 +10,6 @@ import io.understudy.core.peer.PeerFacts;
 import io.understudy.core.timing.LinkClass;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.node.hostcheck.Findings;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -20,7 +20,6 @@ import io.understudy.node.service.AdoptionChecks;
 import io.understudy.node.service.ServiceChecks;
 import io.understudy.storage.adoption.ServerSurvey;
 import io.understudy.text.Phrase;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,6 @@ import io.understudy.node.container.ContainerEngine.Image;
 import io.understudy.os.process.ProcessId;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,6 @@ import io.understudy.core.service.ServiceCondition;
 import io.understudy.core.service.ServiceFacts;
 import io.understudy.host.child.Children;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.understudy.node.container;
 
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

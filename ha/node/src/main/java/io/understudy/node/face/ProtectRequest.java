@@ -1,7 +1,6 @@
 package io.understudy.node.face;
 
 import io.understudy.core.config.group.InstanceConfiguration;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

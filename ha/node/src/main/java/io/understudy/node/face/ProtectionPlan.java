@@ -3,7 +3,6 @@ package io.understudy.node.face;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.text.EnglishInJson;
 import io.understudy.text.Phrase;
-
 import java.util.List;
 
 /**

@@ -5,7 +5,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.text.Messages;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

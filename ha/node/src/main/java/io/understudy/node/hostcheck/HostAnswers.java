@@ -3,7 +3,6 @@ package io.understudy.node.hostcheck;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

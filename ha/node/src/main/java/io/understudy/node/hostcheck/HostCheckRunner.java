@@ -12,7 +12,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;

@@ -44,7 +44,6 @@ import io.understudy.storage.replica.SeedSource;
 import io.understudy.storage.replica.Seeds;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.text.Phrase;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -285,7 +284,9 @@ public record Instances(
         long deadline = nanos.getAsLong() + LEDGER_LIMIT.toNanos();
         while (true) {
             try {
-                return peering.ledger().read(instance.name()).toCompletableFuture()
+                return peering.ledger()
+                        .read(instance.name())
+                        .toCompletableFuture()
                         .get(deadline - nanos.getAsLong(), TimeUnit.NANOSECONDS)
                         .map(entry -> entry.lossEpochAt(tenure));
             } catch (ExecutionException | TimeoutException unknown) {

@@ -10,7 +10,6 @@ import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.Replica;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.Upstream;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

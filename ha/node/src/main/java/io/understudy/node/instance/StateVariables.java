@@ -7,7 +7,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.node.service.PresenceDomain;
 import io.understudy.storage.replica.DatabaseAccess;
 import io.understudy.storage.replica.DatabaseReplica;
-
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

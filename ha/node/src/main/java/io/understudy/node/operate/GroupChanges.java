@@ -30,7 +30,6 @@ import io.understudy.node.history.Happenings;
 import io.understudy.node.status.ClusterViews;
 import io.understudy.text.Messages;
 import io.understudy.text.Phrase;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

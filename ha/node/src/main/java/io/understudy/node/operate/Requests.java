@@ -29,7 +29,6 @@ import io.understudy.node.recovery.OrderedFailover;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.storage.data.SetAsideCopies;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

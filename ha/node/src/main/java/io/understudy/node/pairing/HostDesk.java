@@ -17,7 +17,6 @@ import io.understudy.node.face.Hosts;
 import io.understudy.node.face.RefusedException;
 import io.understudy.node.face.Status;
 import io.understudy.text.Phrase;
-
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

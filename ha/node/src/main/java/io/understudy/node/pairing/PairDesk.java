@@ -38,7 +38,6 @@ import io.understudy.node.hostcheck.HostCheck;
 import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.storage.registry.InstalledServers;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

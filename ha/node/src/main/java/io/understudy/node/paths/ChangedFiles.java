@@ -2,7 +2,6 @@ package io.understudy.node.paths;
 
 import io.understudy.host.file.Mounts;
 import io.understudy.os.process.Command;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

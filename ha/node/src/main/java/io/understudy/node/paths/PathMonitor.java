@@ -16,7 +16,6 @@ import io.understudy.node.service.UnitGate;
 import io.understudy.os.files.DurableFile;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package io.understudy.node.paths;
 import io.understudy.host.file.Mounts;
 import io.understudy.host.packages.Packages;
 import io.understudy.os.files.DurableFile;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

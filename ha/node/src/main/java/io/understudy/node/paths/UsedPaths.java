@@ -3,7 +3,6 @@ package io.understudy.node.paths;
 import io.understudy.core.config.database.Adoption;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,6 @@ import io.understudy.core.node.NodeName;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.RehearsalTable;
-
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Base64;

@@ -12,7 +12,6 @@ import io.understudy.node.service.BuiltInCheck;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.ServiceProber;
 import io.understudy.storage.replica.DatabaseReplica;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -18,7 +18,6 @@ import io.understudy.node.face.ProtectionPlan.PlanEntry;
 import io.understudy.node.face.ProtectionProgress;
 import io.understudy.node.face.RefusedException;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

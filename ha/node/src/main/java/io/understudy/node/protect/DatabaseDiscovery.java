@@ -1,14 +1,12 @@
 package io.understudy.node.protect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.core.config.service.Probe;
 import io.understudy.core.view.HostInventory.InstalledServer;
 import io.understudy.node.paths.ConfigurationScan;
 import io.understudy.node.service.ServiceProber;
 import io.understudy.node.service.SystemdUnit;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

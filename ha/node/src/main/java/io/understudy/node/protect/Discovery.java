@@ -2,7 +2,6 @@ package io.understudy.node.protect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.parse.ConfigSyntax;
 import io.understudy.core.time.DurationText;
@@ -20,7 +19,6 @@ import io.understudy.os.process.Command;
 import io.understudy.storage.registry.InstalledServers;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,14 +3,12 @@ package io.understudy.node.protect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.view.HostInventory.InstalledServer;
 import io.understudy.node.face.ProtectionPlan.PlanEntry;
 import io.understudy.node.paths.PathRules;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

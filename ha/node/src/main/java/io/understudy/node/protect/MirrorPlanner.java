@@ -3,7 +3,6 @@ package io.understudy.node.protect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.cluster.trouble.Trouble;
 import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.files.MirrorConfiguration;
@@ -17,7 +16,6 @@ import io.understudy.node.paths.PathRules;
 import io.understudy.storage.mirror.MirrorImages;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

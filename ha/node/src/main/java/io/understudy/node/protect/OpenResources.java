@@ -4,7 +4,6 @@ import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.view.HostInventory.InstalledServer;
 import io.understudy.node.paths.OpenFiles;
 import io.understudy.os.process.Command;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

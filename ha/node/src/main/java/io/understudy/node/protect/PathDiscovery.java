@@ -14,7 +14,6 @@ import io.understudy.node.paths.UsedPaths;
 import io.understudy.node.service.SystemdUnit;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

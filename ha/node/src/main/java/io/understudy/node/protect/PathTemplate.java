@@ -1,7 +1,6 @@
 package io.understudy.node.protect;
 
 import io.understudy.os.files.DurableFile;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

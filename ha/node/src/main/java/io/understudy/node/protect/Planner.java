@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -27,7 +26,6 @@ import io.understudy.node.paths.UsedPaths;
 import io.understudy.node.survey.HostDifferences;
 import io.understudy.node.survey.HostDifferences.Difference;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

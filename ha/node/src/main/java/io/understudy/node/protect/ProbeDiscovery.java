@@ -2,13 +2,11 @@ package io.understudy.node.protect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.groupfile.GroupFile;
 import io.understudy.core.config.groupfile.ValidationContext;
 import io.understudy.node.service.ServiceProber;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

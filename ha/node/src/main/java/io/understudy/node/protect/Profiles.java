@@ -2,7 +2,6 @@ package io.understudy.node.protect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.cluster.document.SavedFile;
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.groupfile.GroupFile;
@@ -12,7 +11,6 @@ import io.understudy.node.paths.ConfigurationScan;
 import io.understudy.os.files.DurableFile;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -19,7 +19,6 @@ import io.understudy.node.service.Systemctl;
 import io.understudy.node.status.ClusterViews;
 import io.understudy.node.survey.SurveyMonitor;
 import io.understudy.text.Phrase;
-
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.understudy.node.protect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.cluster.document.YamlDocument;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
@@ -27,7 +26,6 @@ import io.understudy.os.process.CommandResult;
 import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

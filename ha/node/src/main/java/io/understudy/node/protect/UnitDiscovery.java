@@ -1,7 +1,6 @@
 package io.understudy.node.protect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.host.packages.Packages;
 import io.understudy.node.pairing.InstalledUnits;
 import io.understudy.node.paths.ConfigurationScan;
@@ -9,7 +8,6 @@ import io.understudy.node.service.CronGate;
 import io.understudy.node.service.Systemctl;
 import io.understudy.node.service.SystemdUnit;
 import io.understudy.text.Phrase;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -19,7 +19,6 @@ import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.text.Failure;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

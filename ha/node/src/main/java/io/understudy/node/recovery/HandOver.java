@@ -1,7 +1,6 @@
 package io.understudy.node.recovery;
 
 import io.understudy.core.recovery.Refusal;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

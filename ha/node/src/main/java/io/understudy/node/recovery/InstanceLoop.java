@@ -29,7 +29,6 @@ import io.understudy.node.report.PeerProblem;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

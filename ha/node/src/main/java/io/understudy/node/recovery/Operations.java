@@ -7,7 +7,6 @@ import io.understudy.core.view.OperationView;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.report.PeerProblem;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -50,7 +50,6 @@ import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -26,7 +26,6 @@ import io.understudy.node.report.NodeReport;
 import io.understudy.node.report.ReportText;
 import io.understudy.node.service.ServiceRunner;
 import io.understudy.node.service.ServiceUses;
-
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;

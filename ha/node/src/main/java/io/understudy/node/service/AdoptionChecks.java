@@ -9,7 +9,6 @@ import io.understudy.storage.adoption.Inspection;
 import io.understudy.storage.adoption.ServerSurvey;
 import io.understudy.storage.registry.StorageEngines;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.understudy.node.service;
 import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.view.ClusterView;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.understudy.node.service;
 
 import io.understudy.text.ShellWord;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

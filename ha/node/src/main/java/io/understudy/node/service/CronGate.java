@@ -10,7 +10,6 @@ import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.text.PhrasedIOException;
 import io.understudy.text.ShellWord;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,6 @@ import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.config.service.EscapedBytes;
 import io.understudy.core.config.service.Probe;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.host.process.LeaseGate;
 import io.understudy.os.files.DurableFile;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -18,7 +18,6 @@ import io.understudy.os.process.Account;
 import io.understudy.storage.mirror.MirrorImages;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -8,7 +8,6 @@ import io.understudy.core.timing.Timers;
 import io.understudy.host.child.Children;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.storage.replica.DatabaseAccess;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;

@@ -2,7 +2,6 @@ package io.understudy.node.service;
 
 import io.understudy.core.lease.Epoch;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

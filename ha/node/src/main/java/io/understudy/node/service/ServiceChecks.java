@@ -4,7 +4,6 @@ import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.node.NodeName;
 import io.understudy.node.container.ContainerSurvey;
 import io.understudy.node.hostcheck.Findings;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

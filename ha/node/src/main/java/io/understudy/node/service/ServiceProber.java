@@ -9,7 +9,6 @@ import io.understudy.core.config.service.Probe;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -11,7 +11,6 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.host.process.StopMode;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

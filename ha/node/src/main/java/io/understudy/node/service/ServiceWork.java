@@ -6,7 +6,6 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.host.load.HostLoad;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

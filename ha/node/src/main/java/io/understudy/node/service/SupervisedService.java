@@ -11,7 +11,6 @@ import io.understudy.core.service.ServiceFacts;
 import io.understudy.core.timing.Timers;
 import io.understudy.host.load.HostLoad;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -6,7 +6,6 @@ import io.understudy.os.process.CommandResult;
 import io.understudy.os.process.SystemdUnitName;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,6 @@ import io.understudy.host.systemd.SlowStops;
 import io.understudy.os.process.CommandResult;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.understudy.node.service;
 
 import io.understudy.host.process.ControlGroup;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,6 @@ import io.understudy.host.child.Children;
 import io.understudy.host.process.ControlGroup;
 import io.understudy.host.process.LeaseGate;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,6 @@ import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.Replica;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -34,7 +34,6 @@ import io.understudy.node.publish.RouteProbe;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

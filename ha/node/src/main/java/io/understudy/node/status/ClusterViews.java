@@ -34,7 +34,6 @@ import io.understudy.node.recovery.Maintenance;
 import io.understudy.node.recovery.Recoveries;
 import io.understudy.node.report.NodeReport;
 import io.understudy.text.Phrase;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;

@@ -14,7 +14,6 @@ import io.understudy.node.instance.InstanceParts;
 import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabaseReplica;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

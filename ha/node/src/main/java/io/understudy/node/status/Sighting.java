@@ -28,7 +28,6 @@ import io.understudy.node.history.Moves;
 import io.understudy.node.instance.Instances;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.report.NodeReport;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

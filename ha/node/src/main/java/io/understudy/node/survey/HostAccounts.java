@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.understudy.host.file.AccountDatabase;
 import io.understudy.node.paths.PathRules;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,6 @@ import io.understudy.core.config.address.IpAddress;
 import io.understudy.host.packages.Packages;
 import io.understudy.text.Phrase;
 import io.understudy.text.ShellWord;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

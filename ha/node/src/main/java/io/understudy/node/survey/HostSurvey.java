@@ -1,7 +1,6 @@
 package io.understudy.node.survey;
 
 import io.understudy.text.Phrase;
-
 import java.util.List;
 import java.util.Map;
 

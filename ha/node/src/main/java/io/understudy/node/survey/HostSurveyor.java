@@ -10,7 +10,6 @@ import io.understudy.node.service.CronGate;
 import io.understudy.node.service.HostChecks;
 import io.understudy.node.service.SystemdUnit;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -20,7 +20,6 @@ import io.understudy.node.paths.UsedPaths;
 import io.understudy.node.service.HostChecks;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

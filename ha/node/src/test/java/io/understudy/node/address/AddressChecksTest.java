@@ -21,12 +21,6 @@ import io.understudy.node.hostcheck.Findings;
 import io.understudy.node.hostcheck.HostCheckRunner;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Messages;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -36,6 +30,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Two members on loopback, both on the host that the test runs on. */
 class AddressChecksTest {

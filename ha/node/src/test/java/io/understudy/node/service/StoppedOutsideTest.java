@@ -12,13 +12,11 @@ import io.understudy.core.testing.Configured;
 import io.understudy.core.timing.Timers;
 import io.understudy.node.service.SupervisedService.Step;
 import io.understudy.text.Phrase;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /**
  * A unit that somebody stops through systemd, and a service that depends on it, in virtual time.

@@ -3,7 +3,6 @@ package io.understudy.storage.directory;
 import io.understudy.os.io.Seekable;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

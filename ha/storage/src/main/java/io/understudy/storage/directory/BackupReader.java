@@ -2,7 +2,6 @@ package io.understudy.storage.directory;
 
 import io.understudy.os.io.Streams;
 import io.understudy.text.Phrase;
-
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

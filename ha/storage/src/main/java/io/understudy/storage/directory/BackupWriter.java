@@ -3,7 +3,6 @@ package io.understudy.storage.directory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.os.io.SegmentedOutput;
-
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -1,7 +1,6 @@
 package io.understudy.storage.directory;
 
 import io.understudy.os.threads.Threads;
-
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;

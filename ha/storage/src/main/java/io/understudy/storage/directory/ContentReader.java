@@ -1,7 +1,6 @@
 package io.understudy.storage.directory;
 
 import io.understudy.cluster.tls.NativeCrypto;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

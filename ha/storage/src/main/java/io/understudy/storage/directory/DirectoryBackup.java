@@ -1,7 +1,6 @@
 package io.understudy.storage.directory;
 
 import io.understudy.core.config.files.DirectoryConfiguration;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import io.understudy.cluster.trouble.Trouble;
 import io.understudy.storage.directory.FileConnection.Round;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -5,7 +5,6 @@ import io.understudy.storage.directory.ContentReader.ChunkConsumer;
 import io.understudy.storage.directory.ContentReader.Range;
 import io.understudy.storage.directory.FileConnection.Message;
 import io.understudy.storage.directory.FileEntry.Type;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

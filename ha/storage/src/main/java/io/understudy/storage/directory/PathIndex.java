@@ -1,7 +1,6 @@
 package io.understudy.storage.directory;
 
 import io.understudy.os.io.Seekable;
-
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.FilterOutputStream;

@@ -4,7 +4,6 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
 import io.understudy.storage.data.CopyDirectory;
 import io.understudy.text.Phrase;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

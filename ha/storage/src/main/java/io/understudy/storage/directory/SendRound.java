@@ -5,7 +5,6 @@ import io.understudy.storage.directory.FileConnection.Message;
 import io.understudy.storage.directory.FileEntry.Stamp;
 import io.understudy.storage.directory.FileEntry.Type;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

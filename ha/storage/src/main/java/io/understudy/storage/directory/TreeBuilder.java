@@ -4,7 +4,6 @@ import io.understudy.os.files.PrivateFiles;
 import io.understudy.os.files.RelativePath;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.DataInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;

@@ -8,7 +8,6 @@ import io.understudy.os.files.PrivateFiles;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

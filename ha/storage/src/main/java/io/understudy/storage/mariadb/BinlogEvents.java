@@ -2,7 +2,6 @@ package io.understudy.storage.mariadb;
 
 import io.understudy.os.io.Streams;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,7 +1,6 @@
 package io.understudy.storage.mariadb;
 
 import io.understudy.os.threads.Threads;
-
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;

@@ -7,7 +7,6 @@ import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.DegradedCondition;
 import io.understudy.storage.replica.PeriodicTask;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import io.understudy.storage.adoption.AdoptedServer;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -7,7 +7,6 @@ import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,6 @@ import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Snapshots;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

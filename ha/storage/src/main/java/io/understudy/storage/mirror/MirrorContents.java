@@ -8,7 +8,6 @@ import io.understudy.storage.replica.Contents;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.StandbyProgress;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.understudy.storage.mirror;
 
 import io.understudy.storage.replica.CopyHistory;
-
 import java.io.IOException;
 import java.util.Optional;
 

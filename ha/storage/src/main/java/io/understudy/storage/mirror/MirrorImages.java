@@ -11,7 +11,6 @@ import io.understudy.storage.mirror.process.DirectFile;
 import io.understudy.storage.mirror.process.MirrorMain;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -9,7 +9,6 @@ import io.understudy.storage.data.CopyDirectory;
 import io.understudy.storage.directory.TreeCopy;
 import io.understudy.storage.mirror.block.CopyState;
 import io.understudy.storage.mirror.process.MirrorMain;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package io.understudy.storage.mirror;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.jna.Native;
-
 import io.understudy.cluster.tls.MemberTls;
 import io.understudy.cluster.tls.NativeCrypto;
 import io.understudy.core.node.NodeName;
@@ -17,7 +16,6 @@ import io.understudy.storage.mirror.process.MirrorMain;
 import io.understudy.storage.mirror.process.MirrorStatus;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

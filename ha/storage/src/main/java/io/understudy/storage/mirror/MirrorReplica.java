@@ -33,7 +33,6 @@ import io.understudy.storage.replica.StopResult;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,6 @@ import io.understudy.os.threads.Threads;
 import io.understudy.storage.mirror.process.MirrorCommand;
 import io.understudy.storage.replica.DifferenceSink;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -9,7 +9,6 @@ import io.understudy.storage.mirror.process.MirrorCommand;
 import io.understudy.storage.mirror.process.MirrorMain;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

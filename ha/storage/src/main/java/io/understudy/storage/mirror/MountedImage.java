@@ -16,7 +16,6 @@ import io.understudy.storage.mirror.block.Layout;
 import io.understudy.storage.mirror.process.MirrorCommand;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

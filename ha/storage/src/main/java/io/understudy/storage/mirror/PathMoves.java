@@ -13,7 +13,6 @@ import io.understudy.storage.mirror.process.MirrorCommand;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import io.understudy.text.ShellWord;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package io.understudy.storage.postgresql;
 
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.text.Phrase;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -5,7 +5,6 @@ import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.snapshot.Sql;
 import io.understudy.text.Phrase;
-
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.understudy.storage.postgresql;
 
 import io.understudy.text.SingleLine;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

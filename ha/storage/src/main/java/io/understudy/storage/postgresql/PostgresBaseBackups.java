@@ -10,7 +10,6 @@ import io.understudy.storage.replica.ChangeLog;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Progress;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

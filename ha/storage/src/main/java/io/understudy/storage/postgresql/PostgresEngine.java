@@ -16,7 +16,6 @@ import io.understudy.storage.restore.RestoreOptions;
 import io.understudy.storage.restore.RestoredCopy;
 import io.understudy.storage.snapshot.ClientPrograms;
 import io.understudy.storage.snapshot.Snapshots;
-
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,6 @@ import io.understudy.os.process.CommandResult;
 import io.understudy.storage.adoption.ConfigurationFiles;
 import io.understudy.storage.adoption.Inspection;
 import io.understudy.text.PhrasedIOException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

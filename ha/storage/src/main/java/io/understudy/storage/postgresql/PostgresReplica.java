@@ -35,7 +35,6 @@ import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

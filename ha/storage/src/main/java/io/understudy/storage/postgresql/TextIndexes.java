@@ -9,7 +9,6 @@ import io.understudy.storage.replica.DatabaseEvents;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.snapshot.Sql;
 import io.understudy.text.Phrase;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;

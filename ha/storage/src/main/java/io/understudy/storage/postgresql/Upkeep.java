@@ -10,7 +10,6 @@ import io.understudy.storage.replica.DatabaseException;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

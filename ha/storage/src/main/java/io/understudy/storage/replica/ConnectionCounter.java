@@ -1,7 +1,6 @@
 package io.understudy.storage.replica;
 
 import io.understudy.core.capacity.ConnectionUsage;
-
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;

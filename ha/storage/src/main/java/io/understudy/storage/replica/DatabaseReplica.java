@@ -3,7 +3,6 @@ package io.understudy.storage.replica;
 import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.lease.Epoch;
 import io.understudy.text.Phrase;
-
 import java.io.OutputStream;
 import java.sql.SQLException;
 import java.util.Map;

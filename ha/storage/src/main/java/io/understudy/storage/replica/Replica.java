@@ -7,7 +7,6 @@ import io.understudy.core.view.SplitReport.SplitDatabase;
 import io.understudy.core.view.SplitsView.SplitCopy;
 import io.understudy.host.process.StopMode;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package io.understudy.storage.replica;
 
 import io.understudy.core.lease.Epoch;
-
 import java.io.IOException;
 import java.io.InputStream;
 

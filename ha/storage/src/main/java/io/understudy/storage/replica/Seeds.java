@@ -8,7 +8,6 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.lease.Epoch;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
-
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;

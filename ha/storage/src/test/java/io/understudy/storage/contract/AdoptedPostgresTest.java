@@ -1,7 +1,6 @@
 package io.understudy.storage.contract;
 
 import static io.understudy.storage.contract.EnginePair.LIMIT;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -17,10 +16,6 @@ import io.understudy.host.process.StopMode;
 import io.understudy.storage.adoption.ServerSurvey;
 import io.understudy.storage.replica.DatabaseEvent;
 import io.understudy.storage.snapshot.Sql;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +29,8 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** With the distribution's PostgreSQL, or the {@code bin} that the property below names. */
 @Tag("full")

@@ -4,12 +4,10 @@ import io.understudy.core.database.ReplicationMode;
 import io.understudy.core.lease.Epoch;
 import io.understudy.storage.replica.DatabasePlace;
 import io.understudy.storage.replica.DatabaseReplica;
-
-import org.junit.jupiter.api.Assumptions;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
 
 /** An adopted PostgreSQL without a standby, for the tests of other modules. */
 public final class AdoptedPrimary implements AutoCloseable {

@@ -34,7 +34,6 @@ import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.Upstream;
 import io.understudy.testsupport.FreePorts;
 import io.understudy.text.Phrase;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

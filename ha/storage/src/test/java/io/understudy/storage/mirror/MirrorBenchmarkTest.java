@@ -7,13 +7,11 @@ import io.understudy.core.lease.Epoch;
 import io.understudy.host.process.Spawner;
 import io.understudy.host.process.StopMode;
 import io.understudy.os.files.DurableFile;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** {@code bin/benchmark mirror}. The standby is in memory, so that it does not share the disk. */
 @Tag("slow")

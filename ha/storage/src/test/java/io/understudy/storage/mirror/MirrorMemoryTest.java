@@ -11,17 +11,15 @@ import io.understudy.host.process.StopMode;
 import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.os.threads.Threads;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A mirror under a kernel of its own, in QEMU. Only there can the memory be exhausted, and a file

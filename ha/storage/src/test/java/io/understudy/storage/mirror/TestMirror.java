@@ -19,7 +19,6 @@ import io.understudy.storage.replica.Progress;
 import io.understudy.storage.replica.StandbyResult;
 import io.understudy.storage.replica.StopResult;
 import io.understudy.storage.replica.Upstream;
-
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

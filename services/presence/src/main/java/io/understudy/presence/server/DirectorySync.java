@@ -6,7 +6,6 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
-
 import io.understudy.ldap.AccountStatus;
 import io.understudy.ldap.HostNameCheck;
 import io.understudy.ldap.LdapClient;
@@ -22,7 +21,6 @@ import io.understudy.presence.home.HomeBook;
 import io.understudy.presence.name.ChatNames;
 import io.understudy.presence.settings.UserDirectory;
 import io.understudy.presence.store.PresenceTables;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import javax.net.ssl.SSLContext;
 
 /**

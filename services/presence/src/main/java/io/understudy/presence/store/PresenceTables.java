@@ -2,7 +2,6 @@ package io.understudy.presence.store;
 
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.Schema;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

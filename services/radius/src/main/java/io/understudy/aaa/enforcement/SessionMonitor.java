@@ -16,7 +16,6 @@ import io.understudy.aaa.session.SessionReport;
 import io.understudy.part.health.DatabaseStatus;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.store.WritableCopy;
-
 import java.io.Closeable;
 import java.sql.Connection;
 import java.sql.SQLException;

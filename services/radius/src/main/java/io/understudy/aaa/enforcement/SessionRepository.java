@@ -5,7 +5,6 @@ import io.understudy.aaa.change.SessionOrders;
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.part.store.BoundSql;
-
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.sql.Connection;

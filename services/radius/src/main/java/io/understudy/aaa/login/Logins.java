@@ -14,7 +14,6 @@ import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.Ruling;
 import io.understudy.aaa.policy.VoucherNames;
 import io.understudy.aaa.totp.TotpVerifier;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

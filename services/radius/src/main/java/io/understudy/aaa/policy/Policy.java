@@ -6,7 +6,6 @@ import io.understudy.aaa.policy.PolicyTables.AttributeRow;
 import io.understudy.aaa.policy.PolicyTables.DeviceGroupRow;
 import io.understudy.aaa.policy.PolicyTables.MemberRow;
 import io.understudy.aaa.settings.RadiusKeys;
-
 import java.net.InetAddress;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -6,7 +6,6 @@ import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
 import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.proxy.ProxySettings.Server;
-
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package io.understudy.aaa.proxy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.understudy.aaa.packet.AddressRange;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.proxy.ProxySettings.Route;
@@ -10,7 +9,6 @@ import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecSettings;
 import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.text.TextDecoder;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -8,7 +8,6 @@ import io.understudy.aaa.policy.UserLimit;
 import io.understudy.aaa.policy.UserTable;
 import io.understudy.part.store.BoundSql;
 import io.understudy.part.store.SealedSecrets;
-
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -3,7 +3,6 @@ package io.understudy.aaa.store;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.Schema;
 import io.understudy.part.store.WritableCopy;
-
 import java.util.function.Supplier;
 
 /** The tables of RADIUS: FreeRADIUS's own, and those that only this server knows. */

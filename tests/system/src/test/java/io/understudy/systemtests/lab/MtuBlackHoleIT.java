@@ -9,14 +9,12 @@ import io.understudy.core.view.ClusterView;
 import io.understudy.systemtests.Command;
 import io.understudy.systemtests.Layout;
 import io.understudy.systemtests.Load;
-
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** What the operator of two servers reads while large packets between them are dropped. */
 @Tag("system")

@@ -1,7 +1,6 @@
 package io.understudy.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.understudy.backup.archive.BackupException;
 import io.understudy.backup.pack.ArchiveSize;
 import io.understudy.backup.pack.Inventory;
@@ -17,7 +16,6 @@ import io.understudy.core.view.ClusterBackupView.BackupArchive;
 import io.understudy.core.view.ClusterBackupView.BackupArchives;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.text.Phrase;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;

@@ -13,10 +13,6 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.storage.directory.RestoredDirectory;
 import io.understudy.storage.postgresql.tools.DatabaseLogin;
 import io.understudy.storage.postgresql.tools.DumpFormat;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code understudy backup export}: dumps one database, directory or file of an archive. */
 @Command(name = "export")

@@ -4,12 +4,10 @@ import io.understudy.backup.archive.RestorePlan;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.restore.RestoreSource;
 import io.understudy.cli.Console;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code understudy backup open}: serves one database until Ctrl-C. */
 @Command(name = "restore-database")

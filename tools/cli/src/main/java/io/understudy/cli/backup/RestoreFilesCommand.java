@@ -1,7 +1,6 @@
 package io.understudy.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.understudy.backup.archive.ArchiveReader;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.restore.RestoreSource;
@@ -16,12 +15,6 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.directory.RestoredDirectory;
 import io.understudy.storage.mirror.MirrorPlace;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,6 +28,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * {@code understudy backup restore-files}: puts an archive's directories in the place of an

@@ -4,12 +4,10 @@ import io.understudy.backup.archive.RestorePlan;
 import io.understudy.backup.restore.RestoreSource;
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code understudy backup verify}: reads a whole archive and its log, without a node. */
 @Command(name = "verify")

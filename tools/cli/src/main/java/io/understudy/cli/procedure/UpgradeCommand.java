@@ -1,7 +1,6 @@
 package io.understudy.cli.procedure;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -16,14 +15,12 @@ import io.understudy.core.procedure.Upgrade;
 import io.understudy.core.procedure.Upgrade.UpgradeState;
 import io.understudy.core.procedure.UpgradePlan;
 import io.understudy.text.Phrase;
-
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** The parts that all {@code understudy cluster upgrade} commands share. */
 public abstract class UpgradeCommand extends RemoteCommand {

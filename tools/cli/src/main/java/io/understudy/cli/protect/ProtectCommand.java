@@ -2,7 +2,6 @@ package io.understudy.cli.protect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
@@ -15,11 +14,6 @@ import io.understudy.core.config.parse.Checked;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.text.Messages;
 import io.understudy.text.ShellWord;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code understudy protect}: shows the plan for an installed application, and carries it out. */
 @Command

@@ -16,7 +16,6 @@ import io.understudy.core.view.HazelcastView;
 import io.understudy.core.view.Headline;
 import io.understudy.core.view.ProtectionView;
 import io.understudy.text.SingleLine;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -19,11 +19,6 @@ import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.node.NodeName;
 import io.understudy.storage.directory.DirectoryBackup;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -34,6 +29,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Exports one file from a directory of two nightly archives. */
 class ExportCommandTest {

@@ -18,12 +18,6 @@ import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.join.JoinDoor;
 import io.understudy.testsupport.FreePorts;
-
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,6 +39,10 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Restores a cluster without databases on loopback, and lets its members join. */
 class RestoreClusterCommandTest {

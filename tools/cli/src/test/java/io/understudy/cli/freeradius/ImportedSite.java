@@ -14,9 +14,6 @@ import io.understudy.aaa.policy.PolicyTables.MemberRow;
 import io.understudy.aaa.policy.RuleRequest;
 import io.understudy.cli.Terminal;
 import io.understudy.cli.remote.NodeClient;
-
-import picocli.CommandLine;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -29,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import picocli.CommandLine;
 
 /** The rows that the command uploads for a source, and the server's verdicts on logins. */
 final class ImportedSite {

@@ -12,7 +12,6 @@ import io.understudy.host.systemd.SlowStops;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.ProcessId;
 import io.understudy.os.threads.Threads;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

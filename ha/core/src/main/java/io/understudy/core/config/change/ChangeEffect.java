@@ -6,7 +6,6 @@ import io.understudy.core.config.database.DatabaseConfiguration;
 import io.understudy.core.config.group.GroupConfiguration;
 import io.understudy.core.config.group.InstanceConfiguration;
 import io.understudy.core.config.service.ServiceConfiguration;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,6 @@ import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -13,7 +13,6 @@ import io.understudy.core.config.service.ServiceKind;
 import io.understudy.core.config.service.ServiceOrder;
 import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

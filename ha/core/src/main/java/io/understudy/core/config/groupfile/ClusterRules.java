@@ -16,7 +16,6 @@ import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.publish.Publication;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -24,7 +24,6 @@ import io.understudy.core.instance.InstanceName;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
 import io.understudy.text.Phrase;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

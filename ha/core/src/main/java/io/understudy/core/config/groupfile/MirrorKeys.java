@@ -6,7 +6,6 @@ import io.understudy.core.config.parse.Keys;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.text.Phrase;
-
 import java.util.List;
 import java.util.Optional;
 

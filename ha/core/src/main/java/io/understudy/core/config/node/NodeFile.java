@@ -10,7 +10,6 @@ import io.understudy.core.config.parse.Lookalikes;
 import io.understudy.core.config.parse.Problem;
 import io.understudy.core.node.NodeName;
 import io.understudy.text.Phrase;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -6,7 +6,6 @@ import io.understudy.core.config.parse.Scalars;
 import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.text.Phrase;
-
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

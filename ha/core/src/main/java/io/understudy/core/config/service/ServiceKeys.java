@@ -12,7 +12,6 @@ import io.understudy.core.config.parse.Section;
 import io.understudy.core.config.parse.ValueType;
 import io.understudy.core.timing.Timers;
 import io.understudy.text.Phrase;
-
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;

@@ -17,9 +17,6 @@ import io.understudy.core.config.service.ServiceConfiguration;
 import io.understudy.core.config.service.ServiceKeys;
 import io.understudy.core.node.NodeName;
 import io.understudy.core.timing.Timers;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 
 /**
  * The tables of docs/reference/group-file.md are those by which a group file is read. To write them

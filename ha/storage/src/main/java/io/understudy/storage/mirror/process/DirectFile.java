@@ -2,11 +2,9 @@ package io.understudy.storage.mirror.process;
 
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
-
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
 import io.understudy.storage.mirror.block.BlockFile;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

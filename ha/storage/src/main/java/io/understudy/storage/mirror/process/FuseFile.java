@@ -1,10 +1,8 @@
 package io.understudy.storage.mirror.process;
 
 import com.sun.jna.Native;
-
 import io.understudy.os.threads.Threads;
 import io.understudy.storage.mirror.block.Layout;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

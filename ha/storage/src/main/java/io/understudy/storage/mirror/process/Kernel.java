@@ -2,7 +2,6 @@ package io.understudy.storage.mirror.process;
 
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -3,7 +3,6 @@ package io.understudy.storage.mirror.process;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.sun.jna.StringArray;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,6 @@ import io.understudy.os.threads.Threads;
 import io.understudy.storage.mirror.block.Copy;
 import io.understudy.storage.mirror.block.Layout;
 import io.understudy.storage.mirror.block.Snapshot;
-
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

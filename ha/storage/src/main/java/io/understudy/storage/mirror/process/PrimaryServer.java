@@ -9,7 +9,6 @@ import io.understudy.storage.mirror.block.Layout;
 import io.understudy.storage.mirror.block.Message;
 import io.understudy.storage.mirror.block.Primary;
 import io.understudy.storage.mirror.block.Session;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -4,7 +4,6 @@ import io.understudy.os.files.DurableFile;
 import io.understudy.storage.mirror.block.Layout;
 import io.understudy.storage.mirror.block.Message;
 import io.understudy.storage.mirror.block.RedoLog;
-
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -6,7 +6,6 @@ import io.understudy.storage.mirror.block.CopyState;
 import io.understudy.storage.mirror.block.Layout;
 import io.understudy.storage.mirror.block.Message;
 import io.understudy.storage.mirror.block.Standby;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -5,7 +5,6 @@ import io.understudy.os.io.ResourceStack;
 import io.understudy.storage.mirror.block.Layout;
 import io.understudy.storage.mirror.block.Link;
 import io.understudy.storage.mirror.block.Message;
-
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-
 import javax.net.ssl.SSLSocket;
 
 /** A connection to the other node's mirror, which has proved that it has the same key. */
