@@ -12,6 +12,7 @@ import io.understudy.core.node.NodeName;
 import io.understudy.host.file.AccountDatabase;
 import io.understudy.host.file.FileEvents;
 import io.understudy.host.file.Mounts;
+import io.understudy.host.process.OpenFiles;
 import io.understudy.node.service.UnitGate;
 import io.understudy.os.files.DurableFile;
 import io.understudy.text.Phrase;

@@ -2,7 +2,7 @@ package io.understudy.node.protect;
 
 import io.understudy.core.config.address.IpAddress;
 import io.understudy.core.view.HostInventory.InstalledServer;
-import io.understudy.node.paths.OpenFiles;
+import io.understudy.host.process.OpenFiles;
 import io.understudy.os.process.Command;
 import java.io.IOException;
 import java.nio.file.Files;

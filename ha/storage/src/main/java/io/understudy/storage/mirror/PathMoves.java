@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.understudy.host.child.Children;
 import io.understudy.host.file.MountCalls;
+import io.understudy.host.process.OpenFiles;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.files.PrivateFiles;
 import io.understudy.storage.data.CopyDirectory;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,9 @@ import java.util.stream.Stream;
  * original stays where it is, covered by the mirror.
  */
 public record PathMoves(MirrorPlace place, Children children, Clock wall) {
+
+    /** How long a process outside the application may take to close its files. */
+    private static final Duration WRITER_LIMIT = Duration.ofSeconds(5);
 
     /** Stops what still writes to the directories. */
     public interface Quiesce {
@@ -120,6 +125,7 @@ public record PathMoves(MirrorPlace place, Children children, Clock wall) {
             }
             quiesce.run();
             for (String path : lacking) {
+                awaitNoWriter(place.onHost(path).toRealPath());
                 copy(image, path).finish(Instant.parse(Files.readString(stagedSince())));
             }
             MountCalls.sync(image.root());
@@ -129,6 +135,50 @@ public record PathMoves(MirrorPlace place, Children children, Clock wall) {
         mark(wanted);
         for (String path : wanted) {
             MountCalls.bind(image.resolve(path), place.onHost(path));
+        }
+    }
+
+    /**
+     * A file that stays open would be written where the mirror covers it, and those writes be lost.
+     */
+    private static void awaitNoWriter(Path directory) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + WRITER_LIMIT.toNanos();
+        for (Optional<Phrase> writer = writerIn(directory);
+                writer.isPresent();
+                writer = writerIn(directory)) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new PhrasedIOException(writer.get());
+            }
+            Thread.sleep(100);
+        }
+    }
+
+    private static Optional<Phrase> writerIn(Path directory) {
+        return ProcessHandle.allProcesses()
+                .map(ProcessHandle::pid)
+                .filter(pid -> pid != ProcessHandle.current().pid())
+                .flatMap(
+                        pid ->
+                                OpenFiles.of(List.of(pid)).written().stream()
+                                        .filter(
+                                                file ->
+                                                        file.startsWith(directory)
+                                                                && isHostsFile(pid, file))
+                                        .map(
+                                                file ->
+                                                        Phrase.of(
+                                                                "mirror.open-file",
+                                                                pid.toString(),
+                                                                file)))
+                .findFirst();
+    }
+
+    /** A container may have a file of its own under the same name. */
+    private static boolean isHostsFile(long pid, Path file) {
+        try {
+            return Files.isSameFile(file, Path.of("/proc/" + pid + "/root" + file));
+        } catch (IOException ended) {
+            return false;
         }
     }
 

@@ -266,6 +266,24 @@ class MirrorReplicaTest {
     }
 
     @Test
+    void aDirectoryDoesNotEnterWhileAnotherProcessWritesThere() throws Exception {
+        alpha.stop(1, StopMode.ORDERLY);
+        alpha.paths = List.of(MORE);
+        String writer = alpha.run("sleep 60 >srv/more/note 2>&1 </dev/null & echo $!");
+        try {
+            String refusal =
+                    assertThrows(DatabaseException.class, () -> alpha.lead(2)).getMessage();
+            assertTrue(refusal.contains(writer) && refusal.contains("srv/more/note"), refusal);
+            alpha.run("! mountpoint -q srv/more");
+        } finally {
+            alpha.run("kill " + writer);
+        }
+        alpha.stop(2, StopMode.ORDERLY);
+        alpha.lead(3);
+        alpha.run("mountpoint -q srv/more; test -e srv/more/note");
+    }
+
+    @Test
     void directoriesEnterAndLeaveWithTheirNewestFiles() throws Exception {
         alpha.run("echo staged >srv/more/note; echo newest >srv/data/kept");
         alpha.replica.stage(new Epoch(1), List.of(MORE));

@@ -1,4 +1,4 @@
-package io.understudy.node.paths;
+package io.understudy.host.process;
 
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
