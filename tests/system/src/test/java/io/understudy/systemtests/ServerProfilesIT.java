@@ -212,6 +212,8 @@ class ServerProfilesIT extends ApplicationPair {
                 "/var/spool/cron/crontabs/desk");
         run(ALPHA, "understudy protect /root/desk.yaml --unit queue --yes");
         onBoth("rm -f /var/log/queue /var/log/intake");
+        // Cron may have started the job before it was protected.
+        onBoth("pgrep -u desk --cgroup /system.slice/cron.service | xargs -r kill");
         run(BETA, "systemctl start desk desk.socket intake.path queue");
         run(ALPHA, "rm -f /var/lib/desk/cron; echo >/var/lib/desk/intake");
         await(ALPHA, "grep 'desk, the desk, 100%' /var/lib/desk/cron");
@@ -239,7 +241,7 @@ class ServerProfilesIT extends ApplicationPair {
                 ALPHA,
                 "echo 15 >/var/lib/desk/seconds; echo saved >/run/note; systemctl kill --kill-whom=main -s USR1 desk; understudy switchover desk");
         run(BETA, "grep saved /var/lib/desk/note; grep exported /srv/exports/note");
-        assertEquals("", run(ALPHA, "pgrep -u desk || true"));
+        assertEquals("", run(ALPHA, "ps -u desk -o args=,cgroup= || true"));
         onBoth("sed -i s/=infinity/=2/ /etc/systemd/system/desk.service; systemctl daemon-reload");
         awaitStandby(BETA);
         assertContains(refused(BETA, "understudy switchover desk"), "was killed");
