@@ -8,7 +8,7 @@ cat >/usr/local/bin/desk <<'END'
 #!/bin/sh
 # Keeps a note in memory, and takes longer than stop-limit to save it.
 note=$(cat /var/lib/desk/note 2>/dev/null)
-trap 'sleep "$(cat /var/lib/desk/seconds 2>/dev/null || echo 0)"; echo "$note" >/var/lib/desk/note; exit' TERM
+trap 'trap "" TERM; sleep "$(cat /var/lib/desk/seconds 2>/dev/null || echo 0)"; echo "$note" >/var/lib/desk/note; exit' TERM
 trap 'note=$(cat /run/note)' USR1
 trap 'cp /var/lib/desk/note /srv/exports/note' USR2
 while :; do sleep 3600 & wait; done
