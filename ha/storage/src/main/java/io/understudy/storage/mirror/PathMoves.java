@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +29,6 @@ import java.util.stream.Stream;
  * original stays where it is, covered by the mirror.
  */
 public record PathMoves(MirrorPlace place, Children children, Clock wall) {
-
-    /** How long a process outside the application may take to close its files. */
-    private static final Duration WRITER_LIMIT = Duration.ofSeconds(5);
 
     /** Stops what still writes to the directories. */
     public interface Quiesce {
@@ -125,7 +121,7 @@ public record PathMoves(MirrorPlace place, Children children, Clock wall) {
             }
             quiesce.run();
             for (String path : lacking) {
-                awaitNoWriter(place.onHost(path).toRealPath());
+                requireNoWriter(place.onHost(path).toRealPath());
                 copy(image, path).finish(Instant.parse(Files.readString(stagedSince())));
             }
             MountCalls.sync(image.root());
@@ -141,15 +137,10 @@ public record PathMoves(MirrorPlace place, Children children, Clock wall) {
     /**
      * A file that stays open would be written where the mirror covers it, and those writes be lost.
      */
-    private static void awaitNoWriter(Path directory) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + WRITER_LIMIT.toNanos();
-        for (Optional<Phrase> writer = writerIn(directory);
-                writer.isPresent();
-                writer = writerIn(directory)) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new PhrasedIOException(writer.get());
-            }
-            Thread.sleep(100);
+    private static void requireNoWriter(Path directory) throws IOException {
+        Optional<Phrase> writer = writerIn(directory);
+        if (writer.isPresent()) {
+            throw new PhrasedIOException(writer.get());
         }
     }
 
