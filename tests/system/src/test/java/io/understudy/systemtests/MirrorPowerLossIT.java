@@ -108,17 +108,17 @@ class MirrorPowerLossIT extends ApplicationPair {
     }
 
     private void aBackupRestoresTheDatabaseInPlace() throws IOException {
-        run(active, "echo a-long-passphrase-of-this-test >/root/passphrase");
+        run(active, "echo a-long-passphrase-of-this-test >~/passphrase");
         underWrites(
                 "backup",
                 () ->
                         run(
                                 active,
-                                "understudy backup create /root/site.backup --passphrase-file /root/passphrase"));
+                                "understudy backup create ~/site.backup --passphrase-file ~/passphrase"));
         assertContains(
                 run(
                         active,
-                        "understudy backup restore-files /root/site.backup ledger --passphrase-file /root/passphrase --yes"),
+                        "understudy backup restore-files ~/site.backup ledger --passphrase-file ~/passphrase --yes"),
                 "before-restore-");
         acknowledged.removeIf(word -> word.startsWith("backupxsqlite"));
         assertAllPresent("the restore");

@@ -207,10 +207,10 @@ class ServerProfilesIT extends ApplicationPair {
         assertContains(
                 run(
                         ALPHA,
-                        "understudy protect desk --job intake.path --save-plan /root/desk.yaml; cat /root/desk.yaml"),
+                        "understudy protect desk --job intake.path --save-plan ~/desk.yaml; cat ~/desk.yaml"),
                 "desk.socket",
                 "/var/spool/cron/crontabs/desk");
-        run(ALPHA, "understudy protect /root/desk.yaml --unit queue --yes");
+        run(ALPHA, "understudy protect ~/desk.yaml --unit queue --yes");
         onBoth("rm -f /var/log/queue /var/log/intake");
         // Cron may have started the job before it was protected.
         onBoth("pgrep -u desk --cgroup /system.slice/cron.service | xargs -r kill");

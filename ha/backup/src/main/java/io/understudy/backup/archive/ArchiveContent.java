@@ -3,7 +3,7 @@ package io.understudy.backup.archive;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** What a restore reads, once. */
+/** The content of an archive, which a restore reads once. */
 public interface ArchiveContent extends Closeable {
     BackupManifest manifest();
 

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a path is on a usual Linux host, judged by its name alone. */
+/** Classifies a path on a usual Linux host by its name alone. */
 public final class PathRules {
 
     /** Logs, and what is temporary or belongs to the system's own bookkeeping. */
@@ -18,7 +18,7 @@ public final class PathRules {
                             + "|.*/(__pycache__|\\.understudy[^/]*)(/.*)?"
                             + "|.*/[^/]*[^/\\d]\\.(log([.-]\\d+)?|pid|sock|socket|lock)");
 
-    /** What makes a host the one that it is. It is neither replicated nor compared. */
+    /** Files that identify a host. They are neither replicated nor compared. */
     private static final Pattern OF_HOST =
             Pattern.compile(
                     "/etc/(hostname|hosts|host\\.conf|resolv\\.conf|machine-id|ld\\.so\\.[^/]*|(passwd|group|g?shadow|sub[ug]id)-?"

@@ -47,7 +47,7 @@ final class Draft {
     /** The paths that the user or a profile has named. */
     final Set<String> listed = new HashSet<>();
 
-    /** What a profile says of the mirror beside its paths. */
+    /** A profile's mirror settings, other than its paths. */
     final ObjectNode mirrorKeys = GroupTrees.object();
 
     private final Set<String> foundToCompare = new HashSet<>();

@@ -322,7 +322,7 @@ final class Planner {
         }
     }
 
-    /** What is only compared has to be equal before the application is called protected. */
+    /** Compared paths must be equal before the application is called protected. */
     private void compareHosts(String document, String name, NodeName backup) {
         try {
             Map<Boolean, List<Difference>> bySeriousness =

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record MirrorConfiguration(List<String> paths, long size, int port) {
 
-    /** What it is called among an instance's databases. */
+    /** The mirror's name among an instance's databases. */
     public static final String NAME = "mirror";
 
     public static final int DEFAULT_PORT = 22010;
