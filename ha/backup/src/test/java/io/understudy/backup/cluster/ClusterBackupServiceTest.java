@@ -208,7 +208,7 @@ class ClusterBackupServiceTest {
         beta.backups.delete(run.archive());
         assertEquals(List.of(), alpha.backups.archives().archives());
 
-        pass(Duration.ofDays(8));
+        shared.now = shared.now.plus(Duration.ofDays(8));
         assertEquals(BackupState.OLD, beta.backups.status(Locale.ROOT).state());
     }
 
