@@ -65,11 +65,17 @@
     </member-server-socket-endpoint-config>
   </advanced-network>
 
-  <!-- Java objects from the port: Hazelcast's own and the JDK's, none of the app server's. -->
+  <!-- Java objects from the port: Hazelcast's own, and what its exceptions contain. -->
   <serialization>
-    <java-serialization-filter>
+    <java-serialization-filter defaults-disabled="true">
       <whitelist>
         <prefix>com.hazelcast.</prefix>
+        <package>java.lang</package>
+        <class>[Ljava.lang.StackTraceElement;</class>
+        <class>java.util.ArrayList</class>
+        <class>java.util.Collections$EmptyList</class>
+        <class>java.util.UUID</class>
+        <class>java.util.concurrent.TimeoutException</class>
       </whitelist>
     </java-serialization-filter>
   </serialization>

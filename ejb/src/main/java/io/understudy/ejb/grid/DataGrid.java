@@ -8,8 +8,10 @@ import com.hazelcast.core.HazelcastInstance;
 import io.understudy.core.alarm.Fault;
 import io.understudy.core.alarm.Severity;
 import io.understudy.core.node.NodeName;
+import io.understudy.host.port.RootOnlyPort;
 import io.understudy.node.access.NodeAccess;
 import io.understudy.node.task.ClusterJobs;
+import io.understudy.os.process.Account;
 import io.understudy.os.threads.Threads;
 import io.understudy.text.Phrase;
 import java.io.IOException;
@@ -40,6 +42,9 @@ public final class DataGrid implements AutoCloseable {
     private static final int MAX_RETRY_SECONDS = 300;
     private static final int STOP_TIMEOUT_SECONDS = 2;
 
+    /** A reload of the host's firewall may remove the rule. */
+    private static final int RESTRICT_SECONDS = 10;
+
     private final GridNode node;
     private final Path file;
     private final String name;
@@ -56,6 +61,7 @@ public final class DataGrid implements AutoCloseable {
     private boolean failureReported;
     private int retrySeconds = 1;
     private int secondsUntilRetry;
+    private int secondsSinceRestricted;
 
     /**
      * @param file Hazelcast's configuration
@@ -110,6 +116,9 @@ public final class DataGrid implements AutoCloseable {
             return;
         }
         try {
+            if (hazelcast == null || ++secondsSinceRestricted >= RESTRICT_SECONDS) {
+                restrictPort();
+            }
             if (hazelcast == null
                     || !hazelcast.getLifecycleService().isRunning()
                     || !timers.equals(node.timers())) {
@@ -128,6 +137,14 @@ public final class DataGrid implements AutoCloseable {
             retrySeconds = Math.min(2 * retrySeconds, MAX_RETRY_SECONDS);
             secondsUntilRetry = retrySeconds;
             stopMember();
+        }
+    }
+
+    /** The open edition authenticates nobody. Only root can have the kernel check the account. */
+    private void restrictPort() throws IOException {
+        secondsSinceRestricted = 0;
+        if (Account.isRoot()) {
+            RootOnlyPort.restrict(node.name().value(), node.configuration().clusterPort());
         }
     }
 
@@ -183,6 +200,16 @@ public final class DataGrid implements AutoCloseable {
         membership.clear();
     }
 
+    private void releasePort() {
+        try {
+            if (Account.isRoot()) {
+                RootOnlyPort.clear(node.name().value());
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The rule for Hazelcast's port stays", e);
+        }
+    }
+
     private void reportFailure(Throwable cause) {
         failure = Phrase.cause(cause);
         if (!failureReported && !thread.isShutdown()) {
@@ -211,6 +238,7 @@ public final class DataGrid implements AutoCloseable {
             return;
         }
         thread.execute(this::stopMember);
+        thread.execute(this::releasePort);
         thread.shutdown();
         try {
             if (!thread.awaitTermination(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

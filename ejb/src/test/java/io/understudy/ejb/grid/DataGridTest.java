@@ -11,8 +11,10 @@ import io.understudy.cluster.peer.PeerException;
 import io.understudy.cluster.peer.Secret;
 import io.understudy.node.task.JobHandle;
 import io.understudy.node.task.RunningJob;
+import io.understudy.os.process.Account;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -104,9 +106,20 @@ class DataGridTest {
         until(() -> alphaCanLock("backup", "demo/app"));
     }
 
-    private void onlyNodesCanConnect() {
+    private void onlyNodesCanConnect() throws Exception {
         String address = alpha.node.configuration().address();
         assertThrows(ConnectException.class, () -> new Socket(address, GridTestNode.PORT).close());
+        if (Account.isRoot()) {
+            InetSocketAddress listener = alpha.node.addresses().listener();
+            String connect =
+                    "echo >/dev/tcp/%s/%d".formatted(listener.getHostString(), listener.getPort());
+            for (int account : new int[] {0, 65534}) {
+                Process client =
+                        new ProcessBuilder("setpriv", "--reuid=" + account, "bash", "-c", connect)
+                                .start();
+                assertEquals(account == 0, client.waitFor() == 0);
+            }
+        }
         openChannel("beta", GridTestNode.SECRET);
         assertThrows(PeerException.class, () -> openChannel("beta", Secret.fresh()));
         String ofWitness = Secret.forWitness(GridTestNode.SECRET);

@@ -31,6 +31,7 @@ public final class HostPorts {
             kernel.clear();
             ConnectionHold.clear(node);
             UdpReplies.clear(node);
+            RootOnlyPort.clear(node);
         } catch (IOException e) {
             // Who may not change rules has left none.
             LOG.log(System.Logger.Level.DEBUG, "clearing ports", e);

@@ -223,23 +223,26 @@ final class NftTable implements AutoCloseable {
 
     /** Goes on where that of the packet has this value. */
     static void matches(NetlinkBatch batch, int meta, byte... value) {
-        expression(batch, "meta").number(1, 1).number(2, meta).end().end();
+        readMeta(batch, meta);
         equalTo(batch, value);
+    }
+
+    /** Reads a property of the packet. */
+    static void readMeta(NetlinkBatch batch, int meta) {
+        expression(batch, "meta").number(1, 1).number(2, meta).end().end();
+    }
+
+    /** Keeps only these bits of what was read. */
+    static void mask(NetlinkBatch batch, byte... bits) {
+        expression(batch, "bitwise").number(1, 1).number(2, 1).number(3, bits.length);
+        batch.nest(4).raw(1, bits).end().nest(5).raw(1, new byte[bits.length]).end().end().end();
     }
 
     /** Goes on for a TCP segment that has exactly these of the flags SYN, RST and ACK. */
     static void tcpFlags(NetlinkBatch batch, int flags) {
         matches(batch, META_L4PROTO, TCP);
         read(batch, TRANSPORT_HEADER, 13, 1);
-        expression(batch, "bitwise").number(1, 1).number(2, 1).number(3, 1);
-        batch.nest(4)
-                .raw(1, (byte) (SYN | RST | ACK))
-                .end()
-                .nest(5)
-                .raw(1, (byte) 0)
-                .end()
-                .end()
-                .end();
+        mask(batch, (byte) (SYN | RST | ACK));
         equalTo(batch, (byte) flags);
     }
 
