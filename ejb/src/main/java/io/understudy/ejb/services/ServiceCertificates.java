@@ -61,6 +61,10 @@ final class ServiceCertificates {
                                     PrivateKeys.generate(),
                                     now)
                             : authority(identity);
+            // Supplicants may know the CA by its fingerprint, so only a new name changes that.
+            if (identity == null || !identity.name().equals(name.get())) {
+                authority = authority.limitedTo(List.of(name.get()));
+            }
             KeyPair keys = PrivateKeys.generate();
             X509Certificate issued =
                     authority.issue(name.get(), List.of(name.get()), keys.getPublic(), now);

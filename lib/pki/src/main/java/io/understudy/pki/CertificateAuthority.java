@@ -12,9 +12,16 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Date;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -25,8 +32,10 @@ import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
@@ -73,6 +82,70 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
         } catch (IOException e) {
             throw new CertificateEncodingException("cannot encode the CA certificate " + name, e);
         }
+    }
+
+    /**
+     * Returns this CA with a certificate that vouches only for these host names and addresses, and
+     * those that it was limited to before (RFC 5280, section 4.2.1.10). Key and name stay, so
+     * clients with an earlier certificate accept what it issues within that one's limits.
+     */
+    public CertificateAuthority limitedTo(List<String> names) throws GeneralSecurityException {
+        X509CertificateHolder old = new JcaX509CertificateHolder(certificate);
+        Set<GeneralSubtree> permitted = new LinkedHashSet<>();
+        Extension before = old.getExtension(Extension.nameConstraints);
+        if (before != null) {
+            permitted.addAll(
+                    List.of(
+                            NameConstraints.getInstance(before.getParsedValue())
+                                    .getPermittedSubtrees()));
+        }
+        // A kind of name that is not listed at all would be unlimited.
+        List<GeneralSubtree> wanted =
+                Stream.concat(names.stream(), Stream.of("localhost", "127.0.0.1"))
+                        .map(CertificateAuthority::subtree)
+                        .toList();
+        if (!permitted.addAll(wanted)) {
+            return this;
+        }
+        try {
+            X509v3CertificateBuilder builder =
+                    new X509v3CertificateBuilder(
+                            old.getIssuer(),
+                            serialNumber(),
+                            old.toASN1Structure().getStartDate(),
+                            old.toASN1Structure().getEndDate(),
+                            old.getSubject(),
+                            old.getSubjectPublicKeyInfo());
+            for (ASN1ObjectIdentifier id : old.getExtensions().getExtensionOIDs()) {
+                if (!id.equals(Extension.nameConstraints)) {
+                    builder.addExtension(old.getExtension(id));
+                }
+            }
+            builder.addExtension(
+                    Extension.nameConstraints,
+                    true,
+                    new NameConstraints(permitted.toArray(GeneralSubtree[]::new), null));
+            return new CertificateAuthority(sign(builder, key), key);
+        } catch (IOException e) {
+            throw new CertificateEncodingException("cannot encode the CA certificate", e);
+        }
+    }
+
+    /** An address stands for its /24 or /64, so that a new virtual address is mostly covered. */
+    private static GeneralSubtree subtree(String name) {
+        if (!IPAddress.isValid(name)) {
+            return new GeneralSubtree(generalName(name));
+        }
+        byte[] address = ASN1OctetString.getInstance(generalName(name).getName()).getOctets();
+        int kept = address.length == 4 ? 3 : 8;
+        byte[] range = Arrays.copyOf(Arrays.copyOf(address, kept), 2 * address.length);
+        Arrays.fill(range, address.length, address.length + kept, (byte) 0xff);
+        return new GeneralSubtree(
+                new GeneralName(GeneralName.iPAddress, new DEROctetString(range)));
+    }
+
+    private static BigInteger serialNumber() {
+        return new BigInteger(127, new SecureRandom()).add(BigInteger.ONE);
     }
 
     /**
@@ -124,11 +197,10 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
     private static X509v3CertificateBuilder builder(
             X500Name issuer, String subject, PublicKey key, Instant from, Instant to)
             throws GeneralSecurityException, IOException {
-        BigInteger serial = new BigInteger(127, new SecureRandom()).add(BigInteger.ONE);
         // The host's locale may have another calendar or other digits.
         return new X509v3CertificateBuilder(
                         issuer,
-                        serial,
+                        serialNumber(),
                         Date.from(from),
                         Date.from(to),
                         Locale.ROOT,

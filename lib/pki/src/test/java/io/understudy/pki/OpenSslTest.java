@@ -95,6 +95,31 @@ class OpenSslTest {
     }
 
     @Test
+    void aLimitedCaVouchesOnlyForItsNames() throws Exception {
+        CertificateAuthority first =
+                CertificateAuthority.create("campus", PrivateKeys.generate(), NOW)
+                        .limitedTo(List.of("alpha.example", "192.0.2.1"));
+        CertificateAuthority wider = first.limitedTo(List.of("fd00::1", "fd00::2"));
+        assertEquals(wider, wider.limitedTo(List.of("alpha.example")));
+        verifyIssuedBy(wider);
+        for (String name : List.of("bank.example", "192.0.3.1")) {
+            write(
+                    "server.pem",
+                    Pem.encode(
+                            wider.issue(
+                                    "alpha",
+                                    List.of(name),
+                                    PrivateKeys.generate().getPublic(),
+                                    NOW)));
+            AssertionError refused =
+                    assertThrows(
+                            AssertionError.class,
+                            () -> openssl("verify -no_check_time -CAfile ca.pem server.pem"));
+            assertTrue(refused.getMessage().contains("permitted subtree violation"));
+        }
+    }
+
+    @Test
     void aCaOfAnEarlierVersionStillIssuesValidCertificates() throws Exception {
         try (InputStream in = getClass().getResourceAsStream("earlier-ca.pem")) {
             String stored = new String(in.readAllBytes(), StandardCharsets.US_ASCII);

@@ -46,9 +46,21 @@ record ConsoleAuthority(X509Certificate certificate, PrivateKey key) {
     /** Returns a certificate for a node's key. */
     X509Certificate sign(NodeName node, ConsoleNames names, PublicKey nodeKey, Instant now)
             throws GeneralSecurityException {
+        return new CertificateAuthority(certificate, key)
+                .issue(node.value(), texts(names), nodeKey, now);
+    }
+
+    /** Returns this CA, with a new certificate unless its name constraints cover these names. */
+    ConsoleAuthority limitedTo(ConsoleNames names) throws GeneralSecurityException {
+        return new ConsoleAuthority(
+                new CertificateAuthority(certificate, key).limitedTo(texts(names)).certificate(),
+                key);
+    }
+
+    private static List<String> texts(ConsoleNames names) {
         List<String> all = new ArrayList<>(names.hosts());
         names.addresses().forEach(address -> all.add(address.toString()));
-        return new CertificateAuthority(certificate, key).issue(node.value(), all, nodeKey, now);
+        return all;
     }
 
     /**

@@ -232,6 +232,7 @@ public final class HttpsSupervisor implements AutoCloseable {
             if (!present.names().getOrDefault(self, List.of()).containsAll(names)) {
                 present = present.with(self, names);
             }
+            present = limited(present);
             if (!present.equals(kept.get())) {
                 // Without a quorum, the node uses the current version.
                 kept = shared.propose(kept, present).or(shared::kept);
@@ -255,13 +256,22 @@ public final class HttpsSupervisor implements AutoCloseable {
                 own.isPresent()
                         ? own.get()
                         : ConsoleAuthority.create(node.node().clusterName(), now);
-        Kept proposed = shared.keep(made, Map.of(node.node().name().value(), names));
+        Kept proposed = limited(shared.keep(made, Map.of(node.node().name().value(), names)));
         Optional<Kept> chosen = shared.propose(Optional.empty(), proposed);
         if (chosen.isEmpty() && ++alone >= ALONE_AFTER) {
             retrySoon();
             return Optional.of(proposed);
         }
         return chosen;
+    }
+
+    /** A client that installs the CA must trust it for the cluster's names alone. */
+    private Kept limited(Kept kept) throws GeneralSecurityException {
+        ConsoleNames wanted = wanted(Optional.of(kept));
+        ConsoleAuthority limited = shared.open(kept).limitedTo(wanted);
+        return limited.certificate().equals(kept.authority())
+                ? kept
+                : shared.keep(limited, kept.hosts());
     }
 
     /** Re-encrypts the CA key from the local copy after the cluster secret has changed. */
