@@ -6,6 +6,8 @@ import io.understudy.storage.replica.ConnectionPool;
 import io.understudy.storage.replica.DatabasePlace;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -47,19 +50,19 @@ public final class Connections extends ConnectionPool {
     private final Supplier<List<String>> hosts;
     private final int port;
     private final boolean mysql;
-    private final boolean local;
+    private final Optional<PeerTrust> trust;
     private final String user;
     private final Supplier<String> password;
 
     private Connections(
             Supplier<List<String>> hosts,
             DatabasePlace place,
-            boolean local,
+            Optional<PeerTrust> trust,
             String user,
             Supplier<String> password) {
-        super(KEPT, local ? UnaryOperator.identity() : place::overLink);
+        super(KEPT, trust.isEmpty() ? UnaryOperator.identity() : place::overLink);
         this.hosts = hosts;
-        this.local = local;
+        this.trust = trust;
         this.port = place.port();
         this.mysql = place.database().engine() == DatabaseConfiguration.Engine.MYSQL;
         this.user = user;
@@ -74,17 +77,17 @@ public final class Connections extends ConnectionPool {
         return new Connections(
                 () -> List.of(place.host()),
                 place,
-                true,
+                Optional.empty(),
                 place.superuser(),
                 () -> MariaDbSettings.password(place, "superuser"));
     }
 
     /** To the other node's server, at the first of the addresses that answers. */
-    public static Connections other(DatabasePlace place, Supplier<List<String>> hosts) {
+    static Connections other(DatabasePlace place, PeerTrust trust, Supplier<List<String>> hosts) {
         return new Connections(
                 hosts,
                 place,
-                false,
+                Optional.of(trust),
                 place.replicator(),
                 () -> MariaDbSettings.password(place, "replication"));
     }
@@ -192,10 +195,27 @@ public final class Connections extends ConnectionPool {
 
     @Override
     public Connection open(Duration limit) throws SQLException {
+        if (trust.isEmpty() || hosts.get().isEmpty()) {
+            return open(limit, Optional.empty());
+        }
+        try {
+            return open(limit, trust.get().current());
+        } catch (SQLException e) {
+            // The other server may have a new certificate.
+            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                    .noneMatch(cause -> cause instanceof GeneralSecurityException)) {
+                throw e;
+            }
+            return open(limit, trust.get().refresh());
+        }
+    }
+
+    private Connection open(Duration limit, Optional<Path> root) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", user);
         properties.setProperty("password", password.get());
-        properties.setProperty("sslMode", "trust");
+        properties.setProperty("sslMode", root.isPresent() ? "verify-ca" : "trust");
+        root.ifPresent(file -> properties.setProperty("serverSslCert", file.toString()));
         // The application server's own certificate would be offered, and refused.
         properties.setProperty("fallbackToSystemKeyStore", "false");
         properties.setProperty("allowLocalInfile", "false");
@@ -206,7 +226,7 @@ public final class Connections extends ConnectionPool {
         SQLException failure = new SQLException("there is no other node");
         for (String host : hosts.get()) {
             String address = IpAddress.beforePort(host);
-            if (local) {
+            if (trust.isEmpty()) {
                 properties.setProperty("localSocketAddress", loopbackFor(host));
             }
             try {

@@ -140,7 +140,7 @@ final class FollowCommand {
                         .formatted(MariaDbSettings.SCHEMA);
         long deadline = System.nanoTime() + limit.toNanos();
         Phrase why = Phrase.of("storage.not-primary-yet");
-        try (Connections primary = Connections.other(place, upstream::hosts)) {
+        try (Connections primary = replica.other(upstream::hosts)) {
             while (System.nanoTime() - deadline < 0) {
                 gate.checkNotCut();
                 try {

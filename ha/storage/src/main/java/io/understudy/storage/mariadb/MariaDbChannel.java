@@ -140,18 +140,20 @@ final class MariaDbChannel extends ReplicationChannel {
             own.execute("SET GLOBAL gtid_slave_pos = @@gtid_current_pos");
         }
         files.becomesReplica();
+        // With a CA, the server verifies the chain. The option only adds the host name.
         executeSecretly(
                 "SET GLOBAL rpl_semi_sync_slave_enabled = ON",
                 """
                     CHANGE MASTER TO master_host = %s, master_port = %d, master_user = '%s',
-                      master_password = '%s', master_ssl = 1, master_ssl_verify_server_cert = 0,
+                      master_password = '%s', master_ssl = 1, master_ssl_ca = %s, master_ssl_verify_server_cert = 0,
                       master_use_gtid = slave_pos, master_connect_retry = 1, master_heartbeat_period = 1
                     """
                         .formatted(
                                 Connections.literal(primary),
                                 place.port(),
                                 place.replicator(),
-                                password()),
+                                password(),
+                                primaryRoot()),
                 "START SLAVE");
     }
 

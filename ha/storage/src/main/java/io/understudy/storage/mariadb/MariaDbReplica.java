@@ -109,8 +109,9 @@ public final class MariaDbReplica implements DatabaseReplica {
         directory = host.directory();
         files = new DataFiles(directory);
         own = Connections.own(place);
-        other = Connections.other(place, place.peerAddresses());
-        server = new MariaDbServer(place, host, children, own, dialect);
+        PeerTrust trust = new PeerTrust(directory, source);
+        other = Connections.other(place, trust, place.peerAddresses());
+        server = new MariaDbServer(place, host, children, own, dialect, trust);
         replica = dialect.channel(place, host, server, own);
         semiSync = new SemiSync(place, own, other);
         seeds = new SeedTransfer(replica, source);
@@ -135,6 +136,15 @@ public final class MariaDbReplica implements DatabaseReplica {
     @Override
     public DatabaseEvents events() {
         return events;
+    }
+
+    @Override
+    public String rootCertificate() throws IOException {
+        try {
+            return PeerTrust.rootOf(own, host.layout().data());
+        } catch (SQLException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /** The settings of an adopted server are in the site's own files. */

@@ -42,6 +42,7 @@ public final class MariaDbServer {
     private final MariaDbSettings settings;
 
     private final Connections own;
+    private final PeerTrust trust;
     private final OwnAccounts accounts;
     private volatile Optional<Child> child = Optional.empty();
     private volatile Optional<SiteOptions> options = Optional.empty();
@@ -62,7 +63,9 @@ public final class MariaDbServer {
             AdoptedServer host,
             Children children,
             Connections own,
-            Dialect dialect) {
+            Dialect dialect,
+            PeerTrust trust) {
+        this.trust = trust;
         this.place = place;
         this.host = host;
         this.children = children;
@@ -286,5 +289,9 @@ public final class MariaDbServer {
                 Path.of("/"),
                 place.log(),
                 host.layout().account());
+    }
+
+    PeerTrust trust() {
+        return trust;
     }
 }

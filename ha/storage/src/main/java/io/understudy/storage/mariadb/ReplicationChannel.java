@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Starts the server, and controls its replication threads without losing what they acknowledged.
@@ -166,6 +167,16 @@ public abstract class ReplicationChannel {
             throw new SQLException(
                     e.getMessage().replace(password(), "***"), e.getSQLState(), e.getErrorCode());
         }
+    }
+
+    /** Returns new connections to the other node's server. */
+    protected final Connections other(Supplier<List<String>> hosts) {
+        return Connections.other(place, server.trust(), hosts);
+    }
+
+    /** Returns the file that verifies the primary, as an SQL literal. */
+    protected final String primaryRoot() throws SQLException {
+        return Connections.literal(server.trust().refresh().map(Path::toString).orElse(""));
     }
 
     protected final String password() {

@@ -102,7 +102,7 @@ final class MySqlChannel extends ReplicationChannel {
         forgetPrimary();
         own.execute("SET GLOBAL super_read_only = ON");
         Gtids here = Gtids.of(own, Connections.USUAL_LIMIT);
-        try (Connections other = Connections.other(place, () -> List.of(primary))) {
+        try (Connections other = other(() -> List.of(primary))) {
             Gtids there = Gtids.of(other, Connections.USUAL_LIMIT);
             // The primary checks its own transactions, some of which may wait for this replica.
             if (!there.executed()
@@ -114,8 +114,8 @@ final class MySqlChannel extends ReplicationChannel {
         files.becomesReplica();
         ownAtConnect = Optional.of(here.own());
         executeSecretly(
-                "CHANGE REPLICATION SOURCE TO source_host = %s, source_port = %d, source_ssl = 1, source_auto_position = 1, source_connect_retry = 1, source_retry_count = 0, source_heartbeat_period = 1"
-                        .formatted(Connections.literal(primary), place.port()),
+                "CHANGE REPLICATION SOURCE TO source_host = %s, source_port = %d, source_ssl = 1, source_ssl_ca = %s, source_auto_position = 1, source_connect_retry = 1, source_retry_count = 0, source_heartbeat_period = 1"
+                        .formatted(Connections.literal(primary), place.port(), primaryRoot()),
                 "START REPLICA USER = '%s' PASSWORD = '%s'"
                         .formatted(place.replicator(), password()));
     }

@@ -425,7 +425,12 @@ final class PostgresSettings {
             return rules;
         }
         String own = "\"" + place.name() + "\"";
-        rules.add("host " + own + " " + own + " all scram-sha-256");
+        rules.add("hostssl " + own + " " + own + " all scram-sha-256");
+        // The other node's chat server does not encrypt while it runs the previous release.
+        Set<String> unencrypted = new LinkedHashSet<>(List.of("127.0.0.0/8", "samehost"));
+        unencrypted.addAll(replicatorAddresses());
+        unencrypted.forEach(
+                from -> rules.add(String.join(" ", "host", own, own, from, "scram-sha-256")));
         return rules;
     }
 

@@ -3,6 +3,7 @@ package io.understudy.storage.replica;
 import io.understudy.core.capacity.ConnectionUsage;
 import io.understudy.core.lease.Epoch;
 import io.understudy.text.Phrase;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.sql.SQLException;
 import java.util.Map;
@@ -52,6 +53,14 @@ public interface DatabaseReplica extends Replica {
      * keeps from now on what the copy needs to follow it.
      */
     void seed(Epoch epoch, OutputStream out) throws DatabaseException, InterruptedException;
+
+    /**
+     * Returns the certificate that verifies this running server, as PEM; empty text for an engine
+     * whose logins do that themselves.
+     */
+    default String rootCertificate() throws IOException {
+        return "";
+    }
 
     /** Returns what takes backups of this database. */
     BaseBackups backups();

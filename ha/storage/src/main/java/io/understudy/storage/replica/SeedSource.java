@@ -3,6 +3,7 @@ package io.understudy.storage.replica;
 import io.understudy.core.lease.Epoch;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 
 /**
  * How a standby gets the copy that {@link DatabaseReplica#seed} writes on the primary's node, for
@@ -19,4 +20,12 @@ public interface SeedSource {
      * @throws IOException if the primary's node cannot be reached or refuses: cause, next step
      */
     InputStream open(Epoch epoch) throws IOException, InterruptedException;
+
+    /**
+     * Returns the other node's {@link DatabaseReplica#rootCertificate}; empty if its release does
+     * not send one.
+     */
+    default Optional<String> rootCertificate() throws IOException {
+        throw new IOException("this source sends no certificate");
+    }
 }

@@ -136,7 +136,19 @@ final class EnginePair implements AutoCloseable {
             if (engine != null) {
                 engine.close();
             }
-            SeedSource seeds = epoch -> seed(this == alpha ? beta : alpha, epoch);
+            SeedSource seeds =
+                    new SeedSource() {
+                        @Override
+                        public InputStream open(Epoch epoch) throws IOException {
+                            return seed(Node.this == alpha ? beta : alpha, epoch);
+                        }
+
+                        @Override
+                        public Optional<String> rootCertificate() throws IOException {
+                            return Optional.of(
+                                    (Node.this == alpha ? beta : alpha).engine.rootCertificate());
+                        }
+                    };
             if (installation.isEmpty()) {
                 engine =
                         new PostgresReplica(

@@ -190,6 +190,23 @@ class MariaDbTest extends AdoptionContract {
     }
 
     @Test
+    void aStandbyFollowsOnlyTheCertificateThatThePrimarysNodeHasSent() throws Exception {
+        pair.pair();
+        Path trusted = beta.place.root().resolve("settings/peer-ca.pem");
+        assertEquals(alpha.engine.rootCertificate(), Files.readString(trusted));
+
+        Files.writeString(trusted, beta.engine.rootCertificate());
+        beta.site().admin("STOP SLAVE; START SLAVE");
+        Wait.until(
+                "the primary is refused",
+                LIMIT,
+                () -> beta.site().admin("SHOW SLAVE STATUS").contains("SSL"));
+
+        beta.follow(1, 0);
+        alpha.makeSynchronous(1);
+    }
+
+    @Test
     void aStandbyThatRootWroteToIsSetAside() throws Exception {
         pair.pair();
         beta.site().admin("INSERT INTO items VALUES (1)");

@@ -129,6 +129,7 @@ final class EjabberdConfiguration {
                                 secret(Optional.of(Path.of(settings.database().passwordFile()))))
                 // Understudy creates the tables, and ejabberd must start without its database.
                 + (installed.updatesSchema() ? "update_sql_schema: false\n" : "")
+                + (database.host().startsWith("127.") ? "" : "sql_ssl: true\n")
                 + listeners(settings, listenAddress)
                 + pushServices(settings.features().pushServices())
                 + MODULES
