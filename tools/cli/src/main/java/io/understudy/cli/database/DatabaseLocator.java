@@ -65,6 +65,11 @@ final class DatabaseLocator {
                 password(database));
     }
 
+    /** Returns {@code INSTANCE/NAME} of each database. */
+    static List<String> names(JsonNode cluster) {
+        return candidates(cluster).stream().map(Candidate::qualifiedName).toList();
+    }
+
     private static List<Candidate> candidates(JsonNode cluster) {
         List<Candidate> all = new ArrayList<>();
         for (JsonNode group : cluster.path("groups")) {

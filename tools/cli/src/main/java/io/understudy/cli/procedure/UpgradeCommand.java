@@ -5,6 +5,7 @@ import io.understudy.cli.Console;
 import io.understudy.cli.ExitCode;
 import io.understudy.cli.Failure;
 import io.understudy.cli.act.OperatorConsent;
+import io.understudy.cli.database.UnencryptedClients;
 import io.understudy.cli.remote.NodeClient;
 import io.understudy.cli.remote.RemoteCommand;
 import io.understudy.cli.text.CommandTexts;
@@ -16,6 +17,7 @@ import io.understudy.core.procedure.Upgrade.UpgradeState;
 import io.understudy.core.procedure.UpgradePlan;
 import io.understudy.text.Phrase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine;
@@ -68,7 +70,32 @@ public abstract class UpgradeCommand extends RemoteCommand {
             }
             console.say("upgrade.outages");
         }
+        if (plan.members().stream()
+                .anyMatch(
+                        one ->
+                                VersionSkew.isEarlier(
+                                        MemberRelease.versionOf(one.from()),
+                                        ProductVersion.current()))) {
+            previewDefaults(client);
+        }
         return answer;
+    }
+
+    /** Says what this release refuses, and fails if that would lock out a client of today. */
+    private void previewDefaults(NodeClient client) {
+        JsonNode cluster = client.get("/api/v1/cluster");
+        List<String> unencrypted = UnencryptedClients.find(console, node, cluster);
+        if (!unencrypted.isEmpty()) {
+            throw console.failure(
+                    ExitCode.FAILED, "upgrade.unencrypted", String.join(", ", unencrypted));
+        }
+        if (!node.json()) {
+            console.say("upgrade.defaults");
+            if (cluster.findValues("services").stream()
+                    .anyMatch(services -> services.findValuesAsText("name").contains("radius"))) {
+                console.say("upgrade.defaults-radius");
+            }
+        }
     }
 
     /** A node that is too old for a rolling upgrade may not even have the route for a plan. */
