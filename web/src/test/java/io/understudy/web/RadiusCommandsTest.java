@@ -82,11 +82,12 @@ class RadiusCommandsTest {
 
     @Test
     void aClientIsFoundByItsAddressOrAUniqueName() throws Exception {
-        command.run(0, "one", "radius clients add 127.9.0.1 --name hall --type h3c");
-        command.run(0, "two", "radius clients add 127.9.0.10 --name hall");
+        command.run(2, "one", "radius clients add 127.9.0.1 --name hall --type h3c");
+        command.run(0, "one", "radius clients add 127.9.0.1 --name hall --type h3c --short-secret");
+        command.run(0, "sixteen letters.", "radius clients add 127.9.0.10 --name hall");
         assertContains(command.run(1, "", "radius clients remove hall"), "2 clients");
         command.run("radius clients remove 127.9.0.10");
-        command.run(0, "three", "radius clients secret hall");
+        command.run(0, "three", "radius clients secret hall --short-secret");
         assertContains(command.run(1, "", "radius clients set hall --coa-port 70000"), "70000");
         command.run("radius clients set hall --coa-port 1700");
         command.run("radius clients set hall --message-authenticator yes");

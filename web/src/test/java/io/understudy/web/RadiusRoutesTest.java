@@ -56,11 +56,11 @@ class RadiusRoutesTest {
     void theAuditRecordOfADeviceHasTheChangedFieldsButNoSecret() throws Exception {
         String device =
                 """
-                {"address": "127.0.3.2", "name": "hall-3", "kind": "h3c", "secret": "hunter2",
+                {"address": "127.0.3.2", "name": "hall-3", "kind": "h3c", "secret": "hunter2-and-some-more",
                  "note": "behind the stage"}
                 """;
         assertEquals(200, put("/aaa/devices/1", device));
-        assertEquals("hunter2", radius.query("SELECT secret FROM nas"));
+        assertEquals("hunter2-and-some-more", radius.query("SELECT secret FROM nas"));
         assertEquals("name=hall-2", lastRecord().before());
         assertEquals("name=hall-3, secret=changed", lastRecord().after());
     }

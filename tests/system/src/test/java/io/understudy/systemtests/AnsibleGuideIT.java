@@ -52,7 +52,7 @@ class AnsibleGuideIT {
             hosts.type(
                     Layout.ALPHA,
                     """
-                    echo between-us | understudy radius clients add 10.77.0.0/24
+                    echo between-us | understudy radius clients add 10.77.0.0/24 --short-secret
                     echo right | understudy radius users add alice
                     """);
             GuidePair.on(hosts)

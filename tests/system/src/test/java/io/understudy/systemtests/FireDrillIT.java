@@ -92,7 +92,7 @@ class FireDrillIT {
                 ALPHA,
                 "POST",
                 "aaa/devices",
-                "{\"address\": \"10.77.0.0/24\", \"name\": \"floor-2\", \"secret\": \"its secret\"}");
+                "{\"address\": \"10.77.0.0/24\", \"name\": \"floor-2\", \"secret\": \"its long shared secret\"}");
         pair.request(
                 BETA, "POST", "aaa/users", "{\"name\": \"alice\", \"password\": \"her password\"}");
         hosts.type(
@@ -217,7 +217,7 @@ class FireDrillIT {
         awaitOutput(
                 hosts,
                 CLIENT,
-                "radtest alice 'her password' 10.77.0.110 0 'its secret'",
+                "radtest alice 'her password' 10.77.0.110 0 'its long shared secret'",
                 "Received Access-Accept");
         hosts.type(CLIENT, "sh product/client.sh $PWD/product/state report 5");
     }

@@ -53,7 +53,7 @@ final class QuickStart implements AutoCloseable {
             // A new user takes effect within a second, which no person types faster than.
             pair.awaitOutput(host, line, "Received Access-Accept .* from 10.77.0.100:");
         } else if (line.contains(" clients add ")) {
-            hosts.type(host, "echo 'its secret' | " + line);
+            hosts.type(host, "echo 'its long shared secret' | " + line);
         } else if (line.contains(" users add ")) {
             hosts.type(host, "echo 'her password' | " + line);
         } else {

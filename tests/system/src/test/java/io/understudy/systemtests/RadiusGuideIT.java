@@ -26,7 +26,7 @@ class RadiusGuideIT {
               phase2="auth=MSCHAPV2"
             }
             END
-            eapol_test -c peap.conf -a 10.77.0.100 -s 'its secret' -t 5 | tail -n 1""";
+            eapol_test -c peap.conf -a 10.77.0.100 -s 'its long shared secret' -t 5 | tail -n 1""";
 
     private static final String ENABLE =
             "understudy service enable radius --address 10.77.0.100/24 --yes";

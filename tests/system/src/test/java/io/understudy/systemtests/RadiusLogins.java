@@ -14,7 +14,7 @@ final class RadiusLogins {
 
     private static final String LOGIN =
             "echo 'User-Name=%s,User-Password=\"her password\",Message-Authenticator=0x00'"
-                    + " | radclient -r 15 -t 1 %s auth 'its secret'";
+                    + " | radclient -r 15 -t 1 %s auth 'its long shared secret'";
 
     private static final String LOOP =
             """

@@ -59,12 +59,12 @@ class RouterBehindNatIT {
                     NAT
                             + "mkdir router; cat > router/radiusd.conf <<'END'\n"
                             + VoucherIT.HOTSPOT_CONFIGURATION.formatted(
-                                    "10.77.0.0/24", "'its secret'", "192.168.88.1")
+                                    "10.77.0.0/24", "'its long shared secret'", "192.168.88.1")
                             + "END\n");
             hosts.type(
                     ALPHA,
                     """
-                    echo 'its secret' | understudy radius clients add 10.77.0.4 --name router --coa-port 1700
+                    echo 'its long shared secret' | understudy radius clients add 10.77.0.4 --name router --coa-port 1700
                     understudy radius quotas set --group pass --quota Max-All-Octets=1GB
                     """);
             site.bringHome();
@@ -120,7 +120,7 @@ class RouterBehindNatIT {
                         + record
                         + " | ip netns exec router radclient -r 15 -t 1 "
                         + Lab.VIRTUAL_4
-                        + " acct 'its secret'");
+                        + " acct 'its long shared secret'");
     }
 
     private void awaitDisconnected(List<String> names) {

@@ -106,7 +106,9 @@ class SlowLinkIT {
         for (String service : List.of("radius", "licences")) {
             hosts.type(ALPHA, "understudy service enable " + service + " --instance nms --yes");
         }
-        hosts.type(ALPHA, "echo 'its secret' | understudy radius clients add 10.77.0.4 --name lab");
+        hosts.type(
+                ALPHA,
+                "echo 'its long shared secret' | understudy radius clients add 10.77.0.4 --name lab");
         hosts.type(ALPHA, "echo 'her password' | understudy radius users add alice");
         for (String active : List.of(BETA, ALPHA)) {
             if (active.equals(ALPHA)) {

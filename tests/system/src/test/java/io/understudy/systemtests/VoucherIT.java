@@ -98,7 +98,7 @@ class VoucherIT {
             demo.await("(USER) ");
             ManagedServices.post(
                     api(Layout.ALPHA),
-                    "aaa/devices",
+                    "aaa/devices?shortSecret=true",
                     "{'address': '%s', 'name': 'hotspot', 'secret': '%s'}"
                             .formatted(HOTSPOT, SECRET));
             List<String> voucher = createVouchers();

@@ -10,11 +10,14 @@ import io.understudy.ejb.aaa.nas.NasService;
 import io.understudy.ejb.aaa.nas.NetworkDevice;
 import io.understudy.ejb.aaa.nas.NetworkDevices;
 import io.understudy.ejb.management.SortOrder;
+import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
+import io.understudy.text.Phrase;
 import io.understudy.web.audit.RecordedChange;
 import io.understudy.web.part.CsvExport;
 import io.understudy.web.part.SortParameter;
+import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -32,6 +35,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -43,6 +47,11 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
 public class NasResource {
+
+    /** RFC 2865, section 3. */
+    private static final int MIN_SECRET_BYTES = 16;
+
+    private static final String SHORT = "true: accept a secret of fewer than 16 characters";
 
     @Inject private NasService devices;
 
@@ -82,8 +91,12 @@ public class NasResource {
             description = "Created",
             content = @Content(schema = @Schema(implementation = NetworkDevice.class)))
     @APIResponse(responseCode = "409", description = "The address is in use")
-    public Response create(NasRequest body, @Context HttpServletRequest request)
-            throws ServiceException {
+    public Response create(
+            NasRequest body,
+            @Parameter(description = SHORT) @QueryParam("shortSecret") String shortSecret,
+            @Context HttpServletRequest request)
+            throws RefusedException, ServiceException {
+        requireLongSecret(body, shortSecret);
         NetworkDevice device = devices.create(body);
         RecordedChange.note(request, null, device, nameIfSet("secret", body.secret()));
         return Response.status(Response.Status.CREATED).entity(device).build();
@@ -99,8 +112,12 @@ public class NasResource {
             description =
                     "Omitted fields are reset, except the secret. A stale 'version' gives 409.")
     public NetworkDevice update(
-            @PathParam("id") long id, NasRequest body, @Context HttpServletRequest request)
-            throws ServiceException {
+            @PathParam("id") long id,
+            NasRequest body,
+            @Parameter(description = SHORT) @QueryParam("shortSecret") String shortSecret,
+            @Context HttpServletRequest request)
+            throws RefusedException, ServiceException {
+        requireLongSecret(body, shortSecret);
         Updated<NetworkDevice> device = devices.update(id, body);
         RecordedChange.note(
                 request, device.before(), device.after(), nameIfSet("secret", body.secret()));
@@ -117,5 +134,18 @@ public class NasResource {
         NetworkDevice device = devices.delete(id);
         RecordedChange.note(request, device, null, "");
         return device;
+    }
+
+    private static void requireLongSecret(NasRequest body, String shortSecret)
+            throws RefusedException {
+        String secret = body == null || body.secret() == null ? "" : body.secret();
+        if (!Malformed.flag("shortSecret", shortSecret)
+                && !secret.isBlank()
+                && secret.getBytes(StandardCharsets.UTF_8).length < MIN_SECRET_BYTES) {
+            throw new RefusedException(
+                    ErrorCode.MALFORMED_REQUEST,
+                    Phrase.of("traffic.short-secret", MIN_SECRET_BYTES),
+                    Phrase.of("traffic.short-secret.next"));
+        }
     }
 }

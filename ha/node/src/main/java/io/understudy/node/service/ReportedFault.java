@@ -27,6 +27,7 @@ record ReportedFault(String kind, String object, String cause, Map<String, Strin
                 switch (kind) {
                     case "HOME_SERVER" -> ofHomeServer(origin);
                     case "SESSIONS" -> ofSessions();
+                    case "REVOCATION" -> ofRevocation();
                     default -> ofClient(origin);
                 };
         return fault.inInstance(origin.instance()).about(object);
@@ -43,6 +44,17 @@ record ReportedFault(String kind, String object, String cause, Map<String, Strin
                 detail("error").isEmpty() ? Phrase.of("traffic.no-effect") : error(),
                 detail("port"),
                 ShellWord.of(detail("range")));
+    }
+
+    private Fault ofRevocation() {
+        return Fault.of(
+                "RADIUS_REVOCATION_UNCHECKED",
+                Severity.WARNING,
+                object,
+                detail("url").isEmpty()
+                        ? Phrase.of("traffic.no-crl-address")
+                        : Phrase.of("traffic.crl-unusable", detail("url"), error()),
+                detail("setting"));
     }
 
     private Fault ofHomeServer(Origin origin) {

@@ -20,6 +20,7 @@ public record ServiceFault(Kind kind, String object, String cause, Map<String, S
         CLIENT,
         HOME_SERVER,
         SESSIONS,
+        REVOCATION,
         DATABASE
     }
 

@@ -117,7 +117,7 @@ public final class RevocationLists {
         return authority.getSubjectX500Principal().equals(crl.getIssuerX500Principal());
     }
 
-    private static boolean isSigner(X509Certificate authority, X509CRL crl) {
+    static boolean isSigner(X509Certificate authority, X509CRL crl) {
         try {
             crl.verify(authority.getPublicKey());
             return true;
@@ -201,12 +201,6 @@ public final class RevocationLists {
 
     /** Returns what an administrator should fix. */
     public List<String> warnings(Instant now) {
-        if (files.isEmpty()) {
-            return List.of(
-                    protocol
-                            + " accepts revoked certificates, as no CRL is configured: set "
-                            + key);
-        }
         List<String> warnings = new ArrayList<>();
         errors.forEach(
                 (file, error) ->

@@ -30,11 +30,14 @@ final class ChangeRequest {
      * @param end whether the session is to end, or to change
      * @param attributes which session it is, and what is to change
      */
-    ChangeRequest(RadiusRequests requests, boolean end, Attribute... attributes) {
+    ChangeRequest(RadiusRequests requests, boolean end, boolean signed, Attribute... attributes) {
         this.requests = requests;
         this.end = end;
         this.bytes =
-                requests.order(end ? Packet.DISCONNECT_REQUEST : Packet.CHANGE_REQUEST, attributes);
+                requests.order(
+                        end ? Packet.DISCONNECT_REQUEST : Packet.CHANGE_REQUEST,
+                        signed,
+                        attributes);
     }
 
     /**

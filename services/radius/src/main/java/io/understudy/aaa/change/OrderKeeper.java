@@ -34,6 +34,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +53,9 @@ public final class OrderKeeper implements Closeable {
     private static final List<String> ATTRIBUTES = List.copyOf(SessionAttributes.COLUMNS.keySet());
     private static final int FIRST_ATTRIBUTE = 9;
     private static final int UNSUPPORTED_ATTRIBUTE = 401;
+
+    /** NAS-IP-Address, NAS-Identifier and NAS-IPv6-Address. */
+    private static final List<Integer> NAS_IDENTIFICATION = List.of(4, 32, 95);
 
     /** The values of Error-Cause, or its absence, that an unwanted or outdated address explains. */
     private static final Set<Integer> ADDRESS_CAUSES =
@@ -112,6 +116,7 @@ public final class OrderKeeper implements Closeable {
             String change,
             long session,
             Map<String, String> known,
+            List<Attribute> nas,
             String device,
             boolean over,
             boolean automatic) {}
@@ -170,6 +175,7 @@ public final class OrderKeeper implements Closeable {
                                     rows.getString(2),
                                     rows.getLong(4),
                                     known(rows),
+                                    nasIdentification(rows),
                                     rows.getString(5),
                                     rows.getTimestamp(6) != null,
                                     SessionOrders.AUTOMATIC.equals(rows.getString(7)));
@@ -210,6 +216,16 @@ public final class OrderKeeper implements Closeable {
         return known;
     }
 
+    /** Returns how the NAS has named itself in the session's accounting (RFC 5176, section 3). */
+    private static List<Attribute> nasIdentification(ResultSet row) throws SQLException {
+        return SessionOrders.packet(row.getBytes(8)).stream()
+                .flatMap(
+                        packet ->
+                                NAS_IDENTIFICATION.stream()
+                                        .flatMap(type -> packet.first(type).stream()))
+                .toList();
+    }
+
     /** The many sessions of a silent client must not hold up those of others. */
     private ChangeAnswer deliver(Taken order) {
         Silence silence =
@@ -231,6 +247,7 @@ public final class OrderKeeper implements Closeable {
                                     order.change(),
                                     order.session(),
                                     order.known(),
+                                    order.nas(),
                                     stated,
                                     false,
                                     order.automatic()));
@@ -283,21 +300,32 @@ public final class OrderKeeper implements Closeable {
                                     String.join(", ", missing),
                                     RadiusKeys.SESSION_ATTRIBUTES));
         }
-        return chosen.map(names -> send(order, device.get(), names))
-                .orElseGet(() -> sendDefault(order, device.get()));
+        ChangeAnswer answer = ask(order, device.get(), chosen, true);
+        return answer.cause() == UNSUPPORTED_ATTRIBUTE
+                ? ask(order, device.get(), chosen, false)
+                : answer;
+    }
+
+    /** A {@code full} request is signed, and by default names its NAS. */
+    private ChangeAnswer ask(
+            Taken order, Device device, Optional<List<String>> chosen, boolean full) {
+        List<Attribute> nas = full && chosen.isEmpty() ? order.nas() : List.of();
+        Function<List<String>, ChangeAnswer> send = names -> send(order, device, names, nas, full);
+        return chosen.map(send).orElseGet(() -> sendDefault(order, send));
     }
 
     /**
      * Hotspots need the user's address, while hostapd refuses a request that has it. The second
      * request's "no such session" counts only where the device cannot have needed the address.
      */
-    private ChangeAnswer sendDefault(Taken order, Device device) {
+    private static ChangeAnswer sendDefault(
+            Taken order, Function<List<String>, ChangeAnswer> send) {
         List<String> names = new ArrayList<>(SessionAttributes.DEFAULT);
         names.retainAll(order.known().keySet());
         if (order.change() != null && NEW_ADDRESS.matcher(order.change()).find()) {
             names.remove(SessionAttributes.ADDRESS);
         }
-        ChangeAnswer first = send(order, device, names);
+        ChangeAnswer first = send.apply(names);
         boolean refused =
                 first.outcome() == ChangeOutcome.REFUSED || first.outcome() == ChangeOutcome.GONE;
         if (!refused
@@ -306,16 +334,18 @@ public final class OrderKeeper implements Closeable {
                 || names.isEmpty()) {
             return first;
         }
-        ChangeAnswer second = send(order, device, names);
+        ChangeAnswer second = send.apply(names);
         return second.outcome() == ChangeOutcome.DONE || first.cause() == UNSUPPORTED_ATTRIBUTE
                 ? second
                 : first;
     }
 
-    private ChangeAnswer send(Taken order, Device device, List<String> names) {
+    private ChangeAnswer send(
+            Taken order, Device device, List<String> names, List<Attribute> nas, boolean signed) {
         List<Attribute> attributes;
         try {
             attributes = attributes(order, names);
+            attributes.addAll(nas);
         } catch (IllegalArgumentException e) {
             return ChangeAnswer.of(ChangeOutcome.NOT_UNDERSTOOD, e.getMessage());
         }
@@ -327,6 +357,7 @@ public final class OrderKeeper implements Closeable {
         return new ChangeRequest(
                         new RadiusRequests(random, device.secret()),
                         order.change() == null,
+                        signed,
                         attributes.toArray(new Attribute[0]))
                 .ask(from, new InetSocketAddress(address, device.changePort()), device.name());
     }
@@ -354,13 +385,17 @@ public final class OrderKeeper implements Closeable {
             update.setLong(4, done.order().id());
             update.executeUpdate();
         }
+        // A session that has reported again since such an answer stays open, and raises an alarm.
         if (done.answer().outcome() == ChangeOutcome.GONE) {
             try (PreparedStatement update =
                     connection.prepareStatement(
                             "UPDATE radacct SET acctstoptime = coalesce(acctupdatetime,"
                                     + " acctstarttime), acctterminatecause = 'Lost-Service'"
-                                    + " WHERE radacctid = ? AND acctstoptime IS NULL")) {
+                                    + " WHERE radacctid = ? AND acctstoptime IS NULL AND NOT EXISTS (SELECT"
+                                    + " FROM understudy_session_order WHERE session = radacctid"
+                                    + " AND outcome = 'GONE' AND id <> ?)")) {
                 update.setLong(1, done.order().session());
+                update.setLong(2, done.order().id());
                 update.executeUpdate();
             }
         }

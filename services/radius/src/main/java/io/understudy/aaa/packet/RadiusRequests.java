@@ -52,7 +52,11 @@ public final class RadiusRequests {
      * @param signed whether it has a Message-Authenticator
      */
     public byte[] login(boolean signed, byte[] authenticator, Attribute... attributes) {
-        ByteBuffer packet = begin(Packet.ACCESS_REQUEST, authenticator);
+        return build(Packet.ACCESS_REQUEST, signed, authenticator, attributes);
+    }
+
+    private byte[] build(int code, boolean signed, byte[] authenticator, Attribute... attributes) {
+        ByteBuffer packet = begin(code, authenticator);
         if (signed) {
             packet.put((byte) 80).put((byte) 18).put(new byte[16]);
         }
@@ -75,14 +79,16 @@ public final class RadiusRequests {
 
     /** Returns an Accounting-Request. */
     public byte[] accounting(Attribute... attributes) {
-        return order(Packet.ACCOUNTING_REQUEST, attributes);
+        return order(Packet.ACCOUNTING_REQUEST, false, attributes);
     }
 
-    /** Returns a request whose authenticator proves the secret. */
-    public byte[] order(int code, Attribute... attributes) {
-        ByteBuffer packet = begin(code, new byte[16]);
-        Arrays.stream(attributes).forEach(a -> Proof.put(packet, a, secret));
-        byte[] bytes = end(packet);
+    /**
+     * Returns a request whose authenticator proves the secret.
+     *
+     * @param signed whether it has a Message-Authenticator (RFC 5176, section 3.4)
+     */
+    public byte[] order(int code, boolean signed, Attribute... attributes) {
+        byte[] bytes = build(code, signed, new byte[16], attributes);
         System.arraycopy(Proof.md5(bytes, secret), 0, bytes, 4, 16);
         return bytes;
     }

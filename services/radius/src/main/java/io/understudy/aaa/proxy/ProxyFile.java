@@ -7,7 +7,6 @@ import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.proxy.ProxySettings.Route;
 import io.understudy.aaa.proxy.ProxySettings.Server;
 import io.understudy.aaa.radsec.RadSecSettings;
-import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.text.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,26 +34,21 @@ public final class ProxyFile {
 
     private final Path file;
     private final boolean radSec;
-    private final boolean federated;
 
-    private ProxyFile(Path file, boolean radSec, boolean federated) {
+    private ProxyFile(Path file, boolean radSec) {
         this.file = file;
         this.radSec = radSec;
-        this.federated = federated;
     }
 
     /**
      * @param ownRealms the value of radius.realms; these are local too
      * @param radSec whether certificates for RadSec are configured
-     * @param federated whether radius.federation-clients is set, which makes "*" a federation
      * @throws IllegalArgumentException if the file is unreadable or wrong; the message says where
      */
-    public static ProxySettings read(
-            Path file, Set<String> ownRealms, boolean radSec, boolean federated) {
+    public static ProxySettings read(Path file, Set<String> ownRealms, boolean radSec) {
         try {
             JsonNode root = WrittenYaml.read(text(file));
-            return new ProxyFile(file, radSec, federated)
-                    .settings(new Section("the file", root), ownRealms);
+            return new ProxyFile(file, radSec).settings(new Section("the file", root), ownRealms);
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
             throw new IllegalArgumentException(
@@ -85,14 +79,14 @@ public final class ProxyFile {
         Map<String, Server> servers = new HashMap<>();
         root.children("servers").forEach(section -> servers.put(section.name(), server(section)));
         Map<String, Route> routes = new HashMap<>();
-        List<String> warnings = new ArrayList<>();
+        Set<String> federationHosts = new HashSet<>();
         for (Section section : root.children("realms")) {
             Route route = route(section, servers);
             section.require(
                     !local.contains(route.realm()), "is also a local realm: remove one of the two");
             section.require(routes.put(route.realm(), route) == null, "is listed twice");
-            if (!federated && section.flag("federation", route.realm().equals("*"))) {
-                warnings.add(unmarkedFederation(route));
+            if (isFederation(section)) {
+                route.servers().forEach(server -> federationHosts.add(server.host()));
             }
         }
         Optional<String> operator = root.text("operator-name");
@@ -105,20 +99,11 @@ public final class ProxyFile {
                                                         <= MAX_DOMAIN),
                 "needs an operator-name like example.edu");
         return new ProxySettings(
-                Map.copyOf(routes), Set.copyOf(local), operator, List.copyOf(warnings));
+                Map.copyOf(routes), Set.copyOf(local), operator, Set.copyOf(federationHosts));
     }
 
-    private String unmarkedFederation(Route route) {
-        return ("%s: if the realm %s leads to a federation such as eduroam, local data leaves this site:"
-                        + " its proxies get the real names and local rights of roaming users%s."
-                        + " Set %s to their addresses, or to none; or give the realm federation: false")
-                .formatted(
-                        file,
-                        route.realm(),
-                        route.filter().isEmpty()
-                                ? ", and all attributes of visitors' requests"
-                                : "",
-                        RadiusKeys.FEDERATION_CLIENTS);
+    private static boolean isFederation(Section realm) {
+        return realm.flag("federation", realm.name().equals("*"));
     }
 
     private Server server(Section section) {
@@ -181,7 +166,7 @@ public final class ProxyFile {
         section.require(
                 !names.isEmpty() && servers.keySet().containsAll(names),
                 "needs servers from " + new TreeSet<>(servers.keySet()));
-        boolean federation = section.flag("federation", federated && realm.equals("*"));
+        boolean federation = isFederation(section);
         return new Route(
                 realm,
                 names.stream().distinct().map(servers::get).toList(),

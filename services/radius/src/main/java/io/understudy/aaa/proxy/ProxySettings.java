@@ -14,13 +14,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param routes by {@code example.org}, {@code *.example.org} or {@code *}
  * @param localRealms no wildcard forwards these, or the realms below them
  * @param operatorName this site's domain for Operator-Name (RFC 5580)
- * @param warnings what an administrator should change
+ * @param federationHosts the home servers of the realms that lead to a federation
  */
 public record ProxySettings(
         Map<String, Route> routes,
         Set<String> localRealms,
         Optional<String> operatorName,
-        List<String> warnings) {
+        Set<String> federationHosts) {
 
     /**
      * A home server.

@@ -1,8 +1,10 @@
 package io.understudy.aaa.radsec;
 
+import io.understudy.aaa.certificate.PublishedCrls;
 import io.understudy.aaa.certificate.RepeatedWarnings;
 import io.understudy.aaa.certificate.RevocationLists;
 import io.understudy.aaa.settings.RadiusKeys;
+import io.understudy.pki.DistributionPoints;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertPathValidator;
@@ -27,14 +29,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks the certificates of RadSec peers against local CRL files (RFC 5280, section 6.3). It is
- * separate from the handshake, so that it also covers resumed sessions and open connections.
+ * Checks the certificates of RadSec peers against CRLs (RFC 5280, section 6.3). It is separate from
+ * the handshake, so that it also covers resumed sessions and open connections.
  */
 final class RadSecRevocation {
 
     private static final System.Logger LOG = System.getLogger(RadSecRevocation.class.getName());
 
     private final boolean enabled;
+    private final Optional<PublishedCrls> published;
     private final Clock clock;
     private final RevocationLists lists;
     private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
@@ -44,7 +47,8 @@ final class RadSecRevocation {
     private record Trust(
             List<X509Certificate> authorities, List<X509Certificate> revoked, List<X509CRL> crls) {}
 
-    RadSecRevocation(RadSecSettings settings, Clock clock) {
+    RadSecRevocation(RadSecSettings settings, Optional<PublishedCrls> published, Clock clock) {
+        this.published = published;
         this.enabled = !settings.crls().isEmpty();
         this.clock = clock;
         this.lists =
@@ -73,7 +77,15 @@ final class RadSecRevocation {
      */
     Optional<String> problemOf(List<X509Certificate> chain) {
         if (!enabled) {
-            return Optional.empty();
+            X509Certificate own = chain.get(0);
+            return published
+                    .filter(
+                            crls ->
+                                    crls.isRevoked(
+                                                    own.getSerialNumber(),
+                                                    DistributionPoints.firstHttp(own))
+                                            .join())
+                    .map(crls -> describe(own) + " is revoked");
         }
         Trust current = trust;
         try {

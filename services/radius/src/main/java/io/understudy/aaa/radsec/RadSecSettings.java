@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  *
  * @param port where clients connect; empty if this server only connects to home servers
  * @param authorities the CAs of clients and home servers
- * @param crls revocation lists of these CAs; without any, revocation is not checked
- * @param clientNames in lower case; a client's certificate must have one, unless the list is empty
+ * @param crls revocation lists of these CAs; without any, they are fetched
+ * @param clientNames in lower case; a client's certificate must have one, or without any its first
  */
 public record RadSecSettings(
         Optional<Integer> port,

@@ -1,9 +1,11 @@
 package io.understudy.aaa.radsec;
 
+import io.understudy.aaa.certificate.PublishedCrls;
 import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.os.io.ResourceStack;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -45,14 +47,18 @@ public final class RadSecTls {
     private final Clock clock;
     private final Map<Socket, List<X509Certificate>> peers = new ConcurrentHashMap<>();
     private final List<String> clientNames;
+    private final PinnedNames pinned;
     private Instant reviewed = Instant.EPOCH;
 
     /**
      * @throws IOException if a certificate or the key is unusable; the message names the setting
      */
-    public RadSecTls(RadSecSettings settings, Clock clock) throws IOException {
+    public RadSecTls(
+            RadSecSettings settings, Optional<PublishedCrls> crls, Path namesFile, Clock clock)
+            throws IOException {
+        this.pinned = new PinnedNames(namesFile);
         this.certificates = new RadSecCertificates(settings);
-        this.revocation = new RadSecRevocation(settings, clock);
+        this.revocation = new RadSecRevocation(settings, crls, clock);
         this.clock = clock;
         this.clientNames = settings.clientNames();
     }
@@ -71,7 +77,7 @@ public final class RadSecTls {
         handshake(socket, tls);
         // FreeRADIUS offers session tickets that it cannot resume with its default settings.
         tls.getSession().invalidate();
-        return open(socket, tls);
+        return open(socket, tls, false);
     }
 
     /** Secures a client's connection. */
@@ -89,11 +95,11 @@ public final class RadSecTls {
                             + ", which is not in "
                             + RadiusKeys.RADSEC_CLIENTS);
         }
-        return open(socket, tls);
+        return open(socket, tls, clientNames.isEmpty());
     }
 
     /** The peer is registered before it is checked, so that it cannot miss a new CRL. */
-    private RadSecStream open(Socket socket, SSLSocket tls) throws IOException {
+    private RadSecStream open(Socket socket, SSLSocket tls, boolean pinName) throws IOException {
         List<X509Certificate> chain =
                 Stream.of(tls.getSession().getPeerCertificates())
                         .map(X509Certificate.class::cast)
@@ -103,6 +109,9 @@ public final class RadSecTls {
         if (problem.isPresent()) {
             peers.remove(socket);
             throw new SSLPeerUnverifiedException(problem.get());
+        }
+        if (pinName) {
+            pinned.require(socket.getInetAddress(), names(chain.get(0)));
         }
         return new RadSecStream(socket, tls);
     }

@@ -1,5 +1,6 @@
 package io.understudy.aaa.server;
 
+import io.understudy.aaa.certificate.PublishedCrls;
 import io.understudy.aaa.eap.CertificateNames;
 import io.understudy.aaa.eap.EapLogins;
 import io.understudy.aaa.eap.EapRequest;
@@ -10,6 +11,7 @@ import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.RuleTrace;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
@@ -25,8 +27,15 @@ final class EapJudge implements EapLogins {
     private final Logins logins;
     private final LoginJudge judge;
     private final Executor slow;
+    private final Optional<PublishedCrls> crls;
 
-    EapJudge(Supplier<Optional<Policy>> policies, Logins logins, LoginJudge judge, Executor slow) {
+    EapJudge(
+            Supplier<Optional<Policy>> policies,
+            Logins logins,
+            LoginJudge judge,
+            Executor slow,
+            Optional<PublishedCrls> crls) {
+        this.crls = crls;
         this.policies = policies;
         this.logins = logins;
         this.judge = judge;
@@ -60,9 +69,31 @@ final class EapJudge implements EapLogins {
         return new LoginVerdict(Outcome.UNKNOWN, "", "", List.of());
     }
 
-    /** Rows for the common name come first, so that another name is no way around them. */
     @Override
     public void checkCertificate(
+            EapRequest request, CertificateNames names, BiConsumer<String, LoginVerdict> then) {
+        crls.map(lists -> lists.isRevoked(names.serial(), names.crlUrl()))
+                .orElseGet(() -> CompletableFuture.completedFuture(false))
+                .thenAccept(
+                        revoked -> {
+                            if (revoked) {
+                                String why = "the certificate is revoked";
+                                recordFailure(request, "EAP-TLS", why);
+                                then.accept(
+                                        "", new LoginVerdict(Outcome.REFUSED, why, "", List.of()));
+                            } else {
+                                checkOwner(request, names, then);
+                            }
+                        })
+                .exceptionally(
+                        failure -> {
+                            LOG.log(System.Logger.Level.ERROR, "an EAP login failed", failure);
+                            return null;
+                        });
+    }
+
+    /** Rows for the common name come first, so that another name is no way around them. */
+    private void checkOwner(
             EapRequest request, CertificateNames names, BiConsumer<String, LoginVerdict> then) {
         Policy policy = policies.get().orElseThrow();
         Optional<String> principal =

@@ -1,5 +1,6 @@
 package io.understudy.aaa.server;
 
+import io.understudy.aaa.certificate.PublishedCrls;
 import io.understudy.aaa.change.Contacts;
 import io.understudy.aaa.change.OrderKeeper;
 import io.understudy.aaa.control.RadiusControl;
@@ -35,6 +36,7 @@ import io.understudy.aaa.radsec.RadSecListener;
 import io.understudy.aaa.radsec.RadSecSettings;
 import io.understudy.aaa.radsec.RadSecTls;
 import io.understudy.aaa.session.Delivery;
+import io.understudy.aaa.settings.RadiusKeys;
 import io.understudy.aaa.store.PolicyFollower;
 import io.understudy.aaa.store.RadiusTables;
 import io.understudy.aaa.store.Retention;
@@ -59,6 +61,7 @@ import io.understudy.part.health.Health;
 import io.understudy.part.health.MonitoredService;
 import io.understudy.part.health.ServiceFault;
 import io.understudy.part.round.RepeatedWork;
+import io.understudy.part.settings.Setting;
 import io.understudy.part.store.PartDatabase;
 import io.understudy.part.store.SealedSecrets;
 import io.understudy.part.store.WritableCopy;
@@ -82,6 +85,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -118,6 +122,7 @@ public final class RadiusServer implements MonitoredService {
     private RadiusHealth health;
     private Supplier<Optional<ServiceFault>> databaseFault = Optional::empty;
     private Supplier<List<ServiceFault>> sessionFaults = List::of;
+    private final List<PublishedCrls> revocationChecks = new CopyOnWriteArrayList<>();
     private Optional<RealmProxy> proxy = Optional.empty();
     private Supplier<Optional<Health>> tunnelProblem = Optional::empty;
     private Supplier<Health> certificateHealth = () -> Health.HEALTHY;
@@ -222,15 +227,42 @@ public final class RadiusServer implements MonitoredService {
                         settings.node());
         Optional<RadSecTls> tls =
                 settings.radSec().isPresent()
-                        ? Optional.of(new RadSecTls(settings.radSec().get(), clock))
+                        ? Optional.of(
+                                new RadSecTls(
+                                        settings.radSec().get(),
+                                        settings.radSec()
+                                                .filter(files -> files.crls().isEmpty())
+                                                .flatMap(
+                                                        files ->
+                                                                publishedCrls(
+                                                                        settings,
+                                                                        "RadSec",
+                                                                        RadiusKeys.RADSEC_CRLS,
+                                                                        files.authorities())),
+                                        settings.data().resolve("radsec-names"),
+                                        clock))
                         : Optional.empty();
         tls.ifPresent(one -> every(Duration.ofSeconds(1), "radsec-crls", one::reviewConnections));
         proxy = settings.proxy().map(realms -> new RealmProxy(realms, tls, random, clock));
         proxy.ifPresent(open::push);
-        settings.proxy().stream()
-                .flatMap(realms -> realms.warnings().stream())
-                .forEach(line -> LOG.log(System.Logger.Level.WARNING, "{0}", line));
-        EapLogins eap = new EapJudge(() -> policy, logins, judge, slow);
+        settings.federation().resolve();
+        every(Duration.ofSeconds(30), "radius-federation", settings.federation()::resolve);
+        EapLogins eap =
+                new EapJudge(
+                        () -> policy,
+                        logins,
+                        judge,
+                        slow,
+                        settings.tunnels()
+                                .filter(files -> files.crls().isEmpty())
+                                .flatMap(TunnelSettings::users)
+                                .flatMap(
+                                        file ->
+                                                publishedCrls(
+                                                        settings,
+                                                        "EAP-TLS",
+                                                        RadiusKeys.USER_CRLS,
+                                                        file)));
         Optional<Tunnels> tunnels = tunnels(settings, eap);
         tunnels.ifPresent(opened::set);
         firstPolicy.run();
@@ -278,6 +310,16 @@ public final class RadiusServer implements MonitoredService {
         if (radSecPort.isPresent()) {
             listenOverTls(radSecPort.get(), tls.orElseThrow(), doors, desk, accounting);
         }
+    }
+
+    private Optional<PublishedCrls> publishedCrls(
+            RadiusSettings settings, String protocol, Setting filesKey, Path authorities) {
+        if (!settings.checksRevocation()) {
+            return Optional.empty();
+        }
+        PublishedCrls crls = new PublishedCrls(protocol, filesKey, authorities, clock);
+        revocationChecks.add(crls);
+        return Optional.of(crls);
     }
 
     private Optional<Device> device(InetAddress address) {
@@ -662,6 +704,7 @@ public final class RadiusServer implements MonitoredService {
         List<ServiceFault> faults = new ArrayList<>(traffic.faults());
         databaseFault.get().ifPresent(faults::add);
         faults.addAll(sessionFaults.get());
+        revocationChecks.forEach(crls -> crls.fault().ifPresent(faults::add));
         proxy.ifPresent(realms -> faults.addAll(realms.faults()));
         return faults;
     }

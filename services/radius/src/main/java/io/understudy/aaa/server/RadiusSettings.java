@@ -77,6 +77,7 @@ public record RadiusSettings(
         Optional<RadSecSettings> radSec,
         Optional<ProxySettings> proxy,
         FederationClients federation,
+        boolean checksRevocation,
         SessionAttributes sessionAttributes,
         Optional<DirectoryPlace> directory) {
 
@@ -110,8 +111,9 @@ public record RadiusSettings(
                         settings,
                         port -> ports.reserve(RadiusKeys.RADSEC_PORT.key(), TCP, listening, port));
         Realms realms = Realms.parse(settings.value(RadiusKeys.REALMS));
-        FederationClients federation =
-                FederationClients.parse(settings.text(RadiusKeys.FEDERATION_CLIENTS));
+        Optional<ProxySettings> proxy =
+                settings.path(RadiusKeys.PROXY_FILE)
+                        .map(path -> ProxyFile.read(path, realms.names(), radSec.isPresent()));
         return new RadiusSettings(
                 settings.node(hostName),
                 addresses,
@@ -162,15 +164,11 @@ public record RadiusSettings(
                                                 port)),
                 tunnels(settings),
                 radSec,
-                settings.path(RadiusKeys.PROXY_FILE)
-                        .map(
-                                path ->
-                                        ProxyFile.read(
-                                                path,
-                                                realms.names(),
-                                                radSec.isPresent(),
-                                                federation.configured())),
-                federation,
+                proxy,
+                new FederationClients(settings.text(RadiusKeys.FEDERATION_CLIENTS), proxy),
+                RadiusKeys.REVOCATION_CHECK
+                        .choose(settings.text(RadiusKeys.REVOCATION_CHECK))
+                        .equals("yes"),
                 SessionAttributes.parse(settings.value(RadiusKeys.SESSION_ATTRIBUTES)),
                 DirectoryPlace.read(settings));
     }

@@ -36,6 +36,8 @@ public final class RadiusKeys {
             ALL.add("radius.certificate-key-file", Kind.PRIVATE_KEY);
     public static final Setting USER_CA = ALL.add("radius.user-authority-file", Kind.CERTIFICATES);
     public static final Setting USER_CRLS = ALL.add("radius.user-crl-files", Kind.HOST_PATH);
+    public static final Setting REVOCATION_CHECK =
+            ALL.choice("radius.revocation-check", "yes", "no");
     public static final Setting TLS_VERSION = ALL.choice("radius.tls-max-version", "1.3", "1.2");
     public static final Setting INNER_METHOD =
             ALL.choice("radius.inner-eap-method", "mschapv2", "gtc");

@@ -3,6 +3,7 @@ package io.understudy.aaa.tunnel;
 import io.understudy.aaa.eap.CertificateNames;
 import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Packet;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,8 @@ final class TlsResult {
     private static final int FILTER_ID = 11;
 
     private static final int CALLBACK_ID = 20;
+    private static final int LAT_SERVICE = 34;
+    private static final int LAT_NODE = 35;
 
     private static final Pattern HOST_NAME = Pattern.compile("[\\w.-]{1,248}");
 
@@ -31,7 +34,9 @@ final class TlsResult {
                         .filter(one -> one.vendor() == 0 && one.type() == CALLBACK_ID)
                         .map(Attribute::text)
                         .filter(HOST_NAME.asMatchPredicate())
-                        .toList());
+                        .toList(),
+                new BigInteger("0" + accept.text(LAT_NODE), 16),
+                accept.text(LAT_SERVICE));
     }
 
     /** Returns the common name of an accepted certificate; empty text if it names none. */

@@ -265,6 +265,10 @@ final class TunnelProcess implements Closeable {
                                         ? "yes"
                                         : "no");
         create("radiusd.conf", text);
+        // FreeRADIUS reports those extensions of a certificate that it has an attribute for.
+        create(
+                "dictionary",
+                "ATTRIBUTE TLS-Client-Cert-X509v3-CRL-Distribution-Points 3000 string\n");
     }
 
     private void create(String name, String text) throws IOException {

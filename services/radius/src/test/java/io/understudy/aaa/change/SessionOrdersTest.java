@@ -8,6 +8,7 @@ import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.Proof;
+import io.understudy.aaa.packet.RadiusRequests;
 import io.understudy.aaa.policy.Policy;
 import io.understudy.aaa.policy.PolicyTables;
 import io.understudy.aaa.policy.PolicyTables.DeviceRow;
@@ -28,6 +29,7 @@ import java.sql.Connection;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -189,6 +191,13 @@ class SessionOrdersTest {
                         postgres.query(
                                 "SELECT string_agg(acctuniqueid::int + 1 || '', ' ') FROM radacct"
                                         + " WHERE acctstoptime IS NOT NULL"));
+
+                // An update reopens the session, so the device's answer was wrong.
+                postgres.query(
+                        "UPDATE radacct SET acctstoptime = NULL; INSERT INTO understudy_session_order (session, maker) VALUES (2, 'root')");
+                alpha.look();
+                assertEquals(2, forgetful.heard.size());
+                assertEquals("0", postgres.query("SELECT count(acctstoptime) FROM radacct"));
             }
         }
     }
@@ -248,6 +257,12 @@ class SessionOrdersTest {
                         INSERT INTO understudy_session_order (session, maker)
                         SELECT radacctid, 'root' FROM radacct
                         """);
+                byte[] start =
+                        new RadiusRequests(new SecureRandom(), SECRET)
+                                .accounting(Dictionary.parse("NAS-Identifier", "hall"));
+                postgres.query(
+                        "INSERT INTO understudy_session_state SELECT radacctid, decode('%s', 'hex'), true, '', '', '', 'NONE', 0 FROM radacct"
+                                .formatted(HexFormat.of().formatHex(start)));
                 alpha.look();
             }
             assertEquals(
@@ -260,7 +275,8 @@ class SessionOrdersTest {
                             List.of(
                                     "User-Name = ann",
                                     "Acct-Session-Id = s",
-                                    "Framed-IP-Address = 192.0.2.9")),
+                                    "Framed-IP-Address = 192.0.2.9",
+                                    "NAS-Identifier = hall")),
                     hotspot.named);
             assertEquals(List.of(), unreported.named);
             assertEquals(

@@ -49,17 +49,13 @@ class ProxyFileTest {
     @TempDir private Path directory;
 
     private ProxySettings read(String text) throws IOException {
-        return read(text, false);
-    }
-
-    private ProxySettings read(String text, boolean federated) throws IOException {
         Files.writeString(directory.resolve("secret"), "\ufeffshared\r\n");
         Path file =
                 Files.writeString(
                         directory.resolve("proxy.yaml"),
                         "\ufeff" + text.replace("\n", "\r\n"),
                         StandardCharsets.UTF_16LE);
-        return ProxyFile.read(file, Set.of("old.test"), false, federated);
+        return ProxyFile.read(file, Set.of("old.test"), false);
     }
 
     @ParameterizedTest
@@ -112,19 +108,16 @@ class ProxyFileTest {
             delimiter = '|',
             textBlock =
                     """
-                    false |                                    | true  | true  | all
-                    false | federation: false                  | false | true  | all
-                    true  | federation: false                  | false | true  | all
-                    true  |                                    | false | false | Calling-Station-Id
-                    false | federation: true                   | true  | false | Calling-Station-Id
-                    true  | accounting: true                   | false | true  | Calling-Station-Id
-                    true  | request-attributes: [cisco-avpair] | false | false | Cisco-AVPair
+                    federation: false                  | false | true  | all
+                                                       | true  | false | Calling-Station-Id
+                    accounting: true                   | true  | true  | Calling-Station-Id
+                    request-attributes: [cisco-avpair] | true  | false | Cisco-AVPair
                     """)
     void aFederationGetsNoAccountingAndOnlyListedAttributes(
-            boolean federated, String key, boolean warned, boolean accounting, String forwarded)
+            String key, boolean federation, boolean accounting, String forwarded)
             throws IOException {
         ProxySettings settings =
-                read(FILE.replace("[a, b]", "[a, b]" + (key == null ? "" : ", " + key)), federated);
+                read(FILE.replace("[a, b]", "[a, b]" + (key == null ? "" : ", " + key)));
         List<String> needed = List.of("User-Name", "State", PROXY_STATE, "Acct-Session-Id");
         List<String> local =
                 List.of(
@@ -141,7 +134,7 @@ class ProxyFileTest {
                         new byte[20],
                         all.stream().map(name -> Dictionary.parse(name, "0x01")).toList());
 
-        assertEquals(warned, !settings.warnings().isEmpty());
+        assertEquals(federation, !settings.federationHosts().isEmpty());
         assertEquals(accounting, settings.routes().get("*").accounting());
         assertEquals(
                 forwarded.equals("all")

@@ -27,7 +27,7 @@ class ProxyFileValuesTest {
                   "*": { servers: [NAME], group: NAME, strip-realm: "true", accounting: Off }
                 """;
         Path file = Files.writeString(directory.resolve("proxy.yaml"), yaml.replace("NAME", name));
-        ProxySettings.Route route = ProxyFile.read(file, Set.of(), false, false).routes().get("*");
+        ProxySettings.Route route = ProxyFile.read(file, Set.of(), false).routes().get("*");
         assertEquals(Optional.of(name), route.group());
         assertEquals(1645, route.servers().get(0).authPort());
         assertTrue(route.stripRealm());

@@ -10,6 +10,7 @@ import io.understudy.aaa.packet.Attribute;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
+import io.understudy.testsupport.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +87,24 @@ class FederationTest {
             // Without a database, a login that needs an address is rejected.
             assertEquals(Packet.ACCESS_ACCEPT, logIn(marked, "pooled", "right", "1a.test").code());
             assertEquals(Packet.ACCESS_REJECT, logIn(other, "pooled", "right", "1a.test").code());
+        }
+    }
+
+    @Test
+    void withoutTheSettingTheServersOfTheLastRealmAreTheFederation() throws Exception {
+        Files.writeString(directory.resolve("secret"), "shared-with-the-federation");
+        Files.writeString(
+                directory.resolve("proxy.yaml"),
+                """
+                local-realms: [campus.test]
+                servers: { national: { host: localhost, port: %d, secret-file: secret } }
+                realms: { "*": { servers: [national] } }
+                """
+                        .formatted(FreePorts.next()));
+        try (RadiusHere server = server("alpha", "radius.proxy-file=../proxy.yaml")) {
+            assertEquals(
+                    List.of("Chargeable-User-Identity", "Session-Timeout"),
+                    names(logIn(server, "ann", "right", "1far.test")));
         }
     }
 

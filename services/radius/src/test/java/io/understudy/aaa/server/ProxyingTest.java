@@ -56,7 +56,7 @@ class ProxyingTest {
               self: { host: 127.0.0.1, port: %6$d, radsec: true, certificate-name: radius.test, timeout-seconds: 20 }
             realms:
               udp.test: { servers: [udp], group: visitors, federation: true, accounting: true }
-              "*": { servers: [tls], group: visitors }
+              "*": { servers: [tls], group: visitors, federation: false }
               trusted.test: { servers: [udp], trust-replies: true, strip-realm: true }
               first.test: { servers: [first, udp], accounting: false }
               first-tls.test: { servers: [first-tls, udp], accounting: false }
@@ -104,6 +104,7 @@ class ProxyingTest {
                 radius.certificate-file=server.pem
                 radius.certificate-key-file=server.key
                 radius.proxy-file=proxy.yaml
+                radius.federation-clients=none
                 radsec.port=%d
                 radsec.certificate-file=server.pem
                 radsec.certificate-key-file=server.key

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.understudy.aaa.packet.Dictionary;
 import io.understudy.aaa.packet.Packet;
 import io.understudy.aaa.packet.RadiusRequests;
+import io.understudy.part.health.ServiceFault;
 import io.understudy.testsupport.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
@@ -106,17 +108,36 @@ class RadSecRevocationTest {
     }
 
     @Test
-    void withoutCrlFilesARevokedClientIsServedAndAWarningSaysSo() throws Exception {
-        authority.revoke("switch");
+    void withoutCrlFilesTheDistributionPointDecidesAndAnAddressKeepsItsName() throws Exception {
+        HttpServer web = authority.serveCrl();
+        open.push(() -> web.stop(0));
+        authority.signWith("lost", "switch.test", TestAuthority.distributionPoint(web));
+        authority.signWith("renewed", "switch.test", TestAuthority.distributionPoint(web));
+        authority.revoke("lost");
         authority.publishCrl();
         start("");
+
+        assertFalse(isAnswered(connect("lost", "")));
+        assertTrue(isAnswered(connect("renewed", "")));
+        assertEquals(List.of(), revocationFaults());
+
         assertTrue(isAnswered(connect("switch", "")));
-        awaitWarning("RadSec accepts revoked certificates");
+        assertEquals(List.of("RadSec"), revocationFaults());
+
+        radius.restart();
+        assertFalse(isAnswered(connect("own", "")));
+    }
+
+    private List<String> revocationFaults() {
+        return radius.faults().stream()
+                .filter(fault -> fault.kind() == ServiceFault.Kind.REVOCATION)
+                .map(ServiceFault::object)
+                .toList();
     }
 
     @Test
     void aRevokedClientIsDisconnectedAndRefusedWhileOthersStay() throws Exception {
-        start("radsec.crl-files=authority.crl");
+        start("radsec.crl-files=authority.crl\nradsec.client-names=switch.test, own.test");
         Process revoked = connect("switch", "");
         Process other = connect("own", "");
         assertTrue(isAnswered(revoked) && isAnswered(other));
@@ -157,7 +178,7 @@ class RadSecRevocationTest {
                         + Files.readString(directory.resolve("issuing.pem")));
         assertTrue(isAnswered(sendsIt));
         start(
-                "data.directory=second\nradsec.authority-file=both.pem\nradsec.crl-files=authority.crl, issuing.crl");
+                "data.directory=second\nradsec.authority-file=both.pem\nradsec.crl-files=authority.crl, issuing.crl\nradsec.client-names=switch.test, below.test");
         Process knownHere = connect("below", "");
         assertTrue(isAnswered(knownHere));
 

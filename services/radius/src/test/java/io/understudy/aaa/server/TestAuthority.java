@@ -1,6 +1,8 @@
 package io.understudy.aaa.server;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,6 +84,27 @@ final class TestAuthority {
         TestAuthority below = new TestAuthority(directory, file);
         make(file, file, "CA:TRUE", List.of("-CA", name + ".pem", "-CAkey", name + ".key"));
         return below;
+    }
+
+    /** Serves the CRL on loopback. */
+    HttpServer serveCrl() throws IOException {
+        HttpServer web = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        web.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 0);
+                        Files.copy(directory.resolve(name + ".crl"), exchange.getResponseBody());
+                    }
+                });
+        web.start();
+        return web;
+    }
+
+    /** Returns the extension that names it, after an LDAP address as in Active Directory. */
+    static String distributionPoint(HttpServer web) {
+        return "crlDistributionPoints=URI:ldap:///CN=%s?certificateRevocationList,URI:http://127.0.0.1:%d/Campus%%20CA.crl"
+                .formatted("x".repeat(220), web.getAddress().getPort());
     }
 
     /** Revokes a certificate; the next CRL lists it. */

@@ -4,6 +4,7 @@ import static io.understudy.aaa.server.Supplicant.certificate;
 import static io.understudy.aaa.server.Supplicant.password;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ class TunnelledLoginsTest {
 
     @TempDir private static Path directory;
     private static Supplicant client;
+    private static HttpServer crlServer;
     private static RadiusHere alpha;
     private static RadiusHere beta;
     private LogTail log;
@@ -72,6 +74,11 @@ class TunnelledLoginsTest {
         authority.signWith("gone-dns", "gone", dns + "pc1.example.edu");
         authority.signWith("web", "laptop-7", "extendedKeyUsage=serverAuth");
         authority.signExpired("expired", "laptop-7");
+        crlServer = authority.serveCrl();
+        authority.signWith("listed", "laptop-7", TestAuthority.distributionPoint(crlServer));
+        authority.signWith("revoked", "laptop-7", TestAuthority.distributionPoint(crlServer));
+        authority.revoke("revoked");
+        authority.publishCrl();
         new TestAuthority(directory, "stranger");
         client = new Supplicant(directory);
         alpha = server("alpha", "radius.user-authority-file=../authority.pem");
@@ -94,6 +101,7 @@ class TunnelledLoginsTest {
 
     @AfterAll
     static void stop() throws IOException {
+        crlServer.stop(0);
         alpha.close();
         beta.close();
     }
@@ -197,6 +205,8 @@ class TunnelledLoginsTest {
         "gone, false, gone has ended on",
         "gone-upn, false, gone has ended on",
         "nameless, false, the certificate has no common name",
+        "revoked, false, the certificate is revoked",
+        "listed, true, accepted \"laptop-7\" by EAP-TLS",
         "expired, false, certificate has expired",
         "web, false, not issued for client authentication",
         "stranger, false, is from no CA in radius.user-authority-file"

@@ -113,6 +113,7 @@ public final class WiredChain {
                 radius_das_port=3799
                 radius_das_client=127.0.0.1 between-us
                 radius_das_require_event_timestamp=1
+                radius_das_require_message_authenticator=1
                 """
                                 .formatted(port)
                         + server.formatted("auth", 1812)

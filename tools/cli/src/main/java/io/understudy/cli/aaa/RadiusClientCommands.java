@@ -24,6 +24,7 @@ final class RadiusClientCommands extends CommandGroup {
     private static final String RESOURCE = "devices";
     private static final String CLIENT = "aaa.option.client";
     private static final String ADDRESS = "aaa.option.address";
+    private static final String SHORT = "aaa.option.short-secret";
 
     private final Console console;
 
@@ -85,14 +86,15 @@ final class RadiusClientCommands extends CommandGroup {
     int add(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "ADDRESS", descriptionKey = ADDRESS) String address,
-            @Mixin ClientFields fields) {
+            @Mixin ClientFields fields,
+            @Option(names = "--short-secret", descriptionKey = SHORT) boolean shortSecret) {
         NodeClient client = node.client(console);
         ObjectNode request =
                 NodeClient.JSON.createObjectNode().put("name", address).put("secret", readSecret());
         fields.applyTo(request, address);
         node.tell(
                 console,
-                client.post(AaaCommands.API + RESOURCE, request),
+                client.post(AaaCommands.API + RESOURCE + query(shortSecret), request),
                 () -> console.say("aaa.added", address));
         return ExitCode.DONE;
     }
@@ -104,14 +106,15 @@ final class RadiusClientCommands extends CommandGroup {
             @Option(names = "--address", paramLabel = "ADDRESS", descriptionKey = ADDRESS)
                     String address,
             @Mixin ClientFields fields) {
-        return update(node, name, request -> fields.applyTo(request, address));
+        return update(node, name, false, request -> fields.applyTo(request, address));
     }
 
     @Command
     int secret(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "CLIENT", descriptionKey = CLIENT) String name) {
-        return update(node, name, request -> request.put("secret", readSecret()));
+            @Parameters(paramLabel = "CLIENT", descriptionKey = CLIENT) String name,
+            @Option(names = "--short-secret", descriptionKey = SHORT) boolean shortSecret) {
+        return update(node, name, shortSecret, request -> request.put("secret", readSecret()));
     }
 
     @Command
@@ -126,14 +129,15 @@ final class RadiusClientCommands extends CommandGroup {
         return ExitCode.DONE;
     }
 
-    private int update(NodeOptions node, String name, Consumer<ObjectNode> edit) {
+    private int update(
+            NodeOptions node, String name, boolean shortSecret, Consumer<ObjectNode> edit) {
         NodeClient client = node.client(console);
         JsonNode current = find(client, name);
         ObjectNode request = current.deepCopy();
         edit.accept(request.remove(List.of("id", "hasSecret")));
         node.tell(
                 console,
-                client.change("PUT", path(current), request),
+                client.change("PUT", path(current) + query(shortSecret), request),
                 () -> console.say("aaa.saved", name));
         return ExitCode.DONE;
     }
@@ -159,6 +163,10 @@ final class RadiusClientCommands extends CommandGroup {
             throw console.failure(ExitCode.FAILED, "aaa.no-client", named.size(), name);
         }
         return named.get(0);
+    }
+
+    private static String query(boolean shortSecret) {
+        return shortSecret ? "?shortSecret=true" : "";
     }
 
     private String readSecret() {
