@@ -11,20 +11,22 @@ const RETRY_MILLIS = 1000;
 function keepMessages(client) {
   const { api } = client;
   const send = api.send.bind(api);
-  /** @type {{stanza: Element, sent: boolean}[]} */
+  /** @type {{stanza: Element, user: string, sent: boolean}[]} */
   let waiting = [];
   let online = false;
   let confirming = false;
 
-  /** @param {Element} stanza */
-  function canSend(stanza) {
-    const room = stanza.getAttribute("type") === "groupchat" && client.state.chatboxes.get(stanza.getAttribute("to"));
-    return online && api.connection.connected() && (!room || room.isEntered());
+  const user = () => client.session.get("bare_jid");
+
+  /** @param {(typeof waiting)[number]} message */
+  function canSend({ stanza, user: author }) {
+    return online && api.connection.connected() && author === user()
+      && (stanza.getAttribute("type") !== "groupchat" || client.state.chatboxes.get(stanza.getAttribute("to"))?.isEntered());
   }
 
   // The server stores a message before it answers the next request.
   async function flush() {
-    for (const message of waiting.filter((one) => !one.sent && canSend(one.stanza))) {
+    for (const message of waiting.filter((one) => !one.sent && canSend(one))) {
       message.sent = true;
       send(message.stanza);
     }
@@ -47,13 +49,14 @@ function keepMessages(client) {
     }
     // The next stream may have another resource.
     stanza.removeAttribute("from");
-    waiting.push({ stanza, sent: false });
+    waiting.push({ stanza, user: user(), sent: false });
     flush();
     return undefined;
   };
 
   api.listen.on("will-reconnect", () => { online = false; });
-  api.listen.on("disconnected", () => { online = false; waiting = []; });
+  // After a refused login or a logout, the messages wait in this tab for their author's next login.
+  api.listen.on("disconnected", () => { online = false; });
   api.listen.on("afterResourceBinding", () => {
     // A resumed stream repeats what is missing by itself. On a new one, the server drops repetitions.
     if (!api.connection.get().hasResumed()) {
@@ -94,6 +97,10 @@ converse.initialize({
   muc_search_service: "",
   xmpp_providers_url: "",
   allow_registration: false,
+  // The computer may be shared. This also hides the encryption, which needs keys that stay in the browser.
+  allow_user_trust_override: "off",
+  clear_cache_on_logout: true,
+  reuse_scram_keys: false,
   allow_non_roster_messaging: true,
   view_mode: "fullscreen",
   ping_interval: 10,

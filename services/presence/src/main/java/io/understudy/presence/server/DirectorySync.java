@@ -145,6 +145,11 @@ final class DirectorySync {
         BoundSql.number(connection, "SELECT 1 FROM understudy_presence_setting FOR UPDATE");
         List<String> others = findOtherPeople(connection, active);
         others.forEach(name -> listed.put(name, Listed.DISABLED));
+        // After a rollback, the previous release would lift a mere suspension.
+        BoundSql.change(
+                connection,
+                "UPDATE understudy_presence_user SET disabled = true WHERE NOT disabled AND name IN (SELECT unnest(?))",
+                others);
         setSuspended(connection, Stream.concat(leaving.stream(), others.stream()).toList(), true);
         setSuspended(
                 connection,
@@ -203,7 +208,7 @@ final class DirectorySync {
                                 connection,
                                 """
                 SELECT name FROM understudy_presence_user JOIN unnest(?, ?) entry (name, id) USING (name)
-                WHERE scram = '' AND NOT disabled AND directory_id NOT IN ('', entry.id) AND entry.id <> '' ORDER BY 1
+                WHERE scram = '' AND directory_id NOT IN ('', entry.id) AND entry.id <> '' ORDER BY 1
                 """,
                                 row -> row.getString(1),
                                 List.copyOf(ids.keySet()),

@@ -125,12 +125,10 @@ class DirectorySyncTest {
         delete(1, 2);
         add(0, 2);
         assertSync(Health.Status.DEGRADED, "u0 u1");
-        for (boolean disabled : new boolean[] {true, false}) {
-            postgres.query(
-                    "UPDATE understudy_presence_user SET disabled = "
-                            + disabled
-                            + " WHERE name = 'u1'");
-        }
+        assertEquals(
+                "2",
+                postgres.query("SELECT count(*) FROM understudy_presence_user WHERE disabled"));
+        postgres.query("UPDATE understudy_presence_user SET disabled = false WHERE name = 'u1'");
         assertSync(Health.Status.DEGRADED, "u0");
         // The directory is replaced by an import.
         delete(0, 10);

@@ -30,6 +30,16 @@ public final class WebChat implements AutoCloseable {
         browser.press(Browser.Key.ENTER);
     }
 
+    /** Logs out, and waits until the browser has forgotten the login and the messages. */
+    public void logOut() {
+        browser.until("!document.querySelector('.toggle-omemo')");
+        browser.value(
+                "void customElements.get('converse-user-settings-modal').prototype.logOut.call({ close() {} })");
+        browser.click(".modal.show [type=submit]");
+        browser.until("document.querySelector('#converse-login')");
+        browser.until("!/hello|scram/.test(JSON.stringify([localStorage, sessionStorage]))");
+    }
+
     /** Opens the chat with somebody from the contact list. */
     public void open(String contact) {
         browser.click(

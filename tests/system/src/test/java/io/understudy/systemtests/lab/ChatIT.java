@@ -124,6 +124,9 @@ class ChatIT {
             assertEquals(sent.size(), user.texts().size(), () -> user.texts().toString());
         }
         ann.savePictures();
+        ann.logOut();
+        ann.logIn("bob");
+        ann.open("ann");
     }
 
     private static void converse(Lab lab, ChatSite site) throws Exception {
