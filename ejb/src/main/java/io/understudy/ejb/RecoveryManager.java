@@ -8,6 +8,7 @@ import io.understudy.ejb.grid.GridStatus;
 import io.understudy.host.log.QueuedHandler;
 import io.understudy.node.NodeRuntime;
 import io.understudy.node.access.NodeAccess;
+import io.understudy.node.access.WitnessSecretCheck;
 import io.understudy.node.face.Node;
 import io.understudy.node.task.ClusterJobs;
 import io.understudy.os.threads.Threads;
@@ -96,6 +97,11 @@ public class RecoveryManager implements RunningNode {
         String name = System.getProperty(GRID_NAME, node.node().clusterName());
         grid = new DataGrid(node, settings, name, node::checkPeer);
         grid.start(jobs, gridStatus);
+        node.checks()
+                .register(
+                        "witness-secret",
+                        Duration.ofMinutes(1),
+                        new WitnessSecretCheck(node)::faults);
         node.checks().register("data-grid", Duration.ofSeconds(10), grid::faults);
     }
 
