@@ -241,11 +241,11 @@ class ApplicationProfilesIT extends ApplicationPair {
         newClientGetsAFreeAddress();
         run(ALPHA, "understudy instance sync-files web");
         // Keeps the next upload from being sent.
-        run(BETA, "mv /var/lib/mediawiki/images/.understudy /var/lib/marker");
+        run(BETA, "mv /var/lib/mediawiki/.understudy /var/lib/marker");
         upload("Unsent");
         run(ALPHA, "sync -f /var/lib/mediawiki");
         hosts.lab().unplug(ALPHA);
-        run(BETA, "mv /var/lib/marker /var/lib/mediawiki/images/.understudy");
+        run(BETA, "mv /var/lib/marker /var/lib/mediawiki/.understudy");
         hosts.server(ALPHA).losePower();
 
         await(CLIENT, WIKI + "-d action=query -d list=allpages | grep 'Before.*Protected'");
