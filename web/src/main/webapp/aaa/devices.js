@@ -1,7 +1,7 @@
 // Switches, access points and gateways that may ask, each with its secret, which is only ever written.
 
 import { h } from "../page/dom.js";
-import { $, field, form, query, save, send } from "../page/form.js";
+import { $, field, form, invented, query, save, send } from "../page/form.js";
 import { list } from "../page/list.js";
 import { attempt, button, confirmAction, get, link, openListing, reload } from "../page/listing.js";
 import { may } from "../page/me.js";
@@ -59,15 +59,16 @@ function openDevice(device) {
     field("ask-address", "aaa.address", { required: true, value: there.address, maxlength: 50 }, "aaa.address-hint"),
     field("ask-name", "aaa.name", { value: there.name, maxlength: 100 }),
     h("div", { class: "with-button wide" },
-      field("ask-secret", device ? "aaa.new-secret" : "aaa.secret", { type: "password", required: !device, maxlength: 128, autocomplete: "new-password" }, "aaa.secret-hint"),
+      field("ask-secret", device ? "aaa.new-secret" : "aaa.secret", { type: device ? "password" : "text", value: device ? "" : invented(24), required: !device, maxlength: 128, autocomplete: "new-password" }, "aaa.secret-hint"),
       h("button", { type: "button", class: "quiet", "data-make": "ask-secret", "data-length": 24 }, t("aaa.make"))),
+    h("label", { class: "check wide" }, h("input", { type: "checkbox", id: "ask-short" }), " ", t("aaa.allow-short-secret")),
     h("label", {}, h("span", {}, t("aaa.signed")), h("select", { id: "ask-signed" },
       SIGNED.map((one) => h("option", { value: one, selected: one === there.signed }, t(`aaa.signed-${one}`))))),
     field("ask-kind", "aaa.kind", { value: there.kind, maxlength: 30 }),
     field("ask-coa-port", "aaa.coaPort", { type: "number", required: true, min: 1, max: 65535, value: there.coaPort ?? 3799 }),
     field("ask-note", "aaa.note", { value: there.note ?? "", maxlength: 200 }))],
   t(device ? "aaa.save" : "aaa.add-now"), async () => {
-    await send(device ? "PUT" : "POST", `aaa/devices${device ? `/${device.id}` : ""}`, {
+    await send(device ? "PUT" : "POST", `aaa/devices${device ? `/${device.id}` : ""}?shortSecret=${$("ask-short").checked}`, {
       address: $("ask-address").value, name: $("ask-name").value, kind: $("ask-kind").value, signed: $("ask-signed").value,
       secret: $("ask-secret").value || null, note: $("ask-note").value, coaPort: Number($("ask-coa-port").value), version: device?.version,
     });

@@ -9,8 +9,7 @@ import { sign } from "../page/parts.js";
 import { both, clock, number, t } from "../page/text.js";
 import { placeOf } from "./activity.js";
 import { inShort, inWords } from "./reasons.js";
-
-import "./useractions.js";
+import { isVoucher } from "./useractions.js";
 
 /**
  * @import { Access, Reason, User } from "./useractions.js"
@@ -78,6 +77,9 @@ function remedy({ code, values }, { user, refusal, name: text }) {
  * @returns {{ tone: string, text: string, advice?: string, reason?: { code: string } }}
  */
 function verdict({ subject, name, user, refusal, letIn, access }) {
+  if (user?.blocked && isVoucher(user.name)) {
+    return { tone: "quiet", text: t("user.cannot-log-in", { name: user.name, why: t("voucher.REVOKED") }) };
+  }
   if (access?.refusal || access?.quota === "NONE") {
     const why = access.refusal ? inShort(access.refusal) : t("user.quota-NONE");
     return { tone: "warn", text: t("user.cannot-log-in", { name: access.user, why }), reason: access.refusal ?? { code: "QUOTA" } };

@@ -29,6 +29,9 @@ export function changed() {
 }
 
 /** @param {string} name */
+export const isVoucher = (name) => /^v\d{1,9}-\d{4}$/i.test(name);
+
+/** @param {string} name */
 export const userLink = (name) => link("aaa/user", { name }, name);
 
 /** @param {string[]} groups */
@@ -77,7 +80,7 @@ async function topUp(name) {
   const first = quotas.find((one) => one.used >= one.limit) ?? quotas[0];
   askAbout(name, "quota.top-up", [h("p", {}, t("quota.top-up-why")), h("div", { class: "form" },
     choice("ask-quota", "quota.quota", quotas.map((one) => [one.attribute, quotaName(one.attribute)]), first?.attribute),
-    field("ask-amount", "quota.amount", { required: true, maxlength: 40 }, "quota.amount-hint"))],
+    field("ask-amount", "quota.amount", { required: true, maxlength: 40, pattern: ".*[^\\d\\s.,].*", title: t("quota.amount-hint") }, "quota.amount-hint"))],
   () => send("POST", query("aaa/usage/top-ups", { name }), { attribute: valueOf("ask-quota"), amount: valueOf("ask-amount") }));
 }
 

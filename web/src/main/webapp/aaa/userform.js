@@ -4,7 +4,7 @@ import { h } from "../page/dom.js";
 import { $, field, form, send } from "../page/form.js";
 import { groupPicker } from "../page/grouppicker.js";
 import { get } from "../page/listing.js";
-import { moment } from "../page/moment.js";
+import { moment, reading } from "../page/moment.js";
 import { t } from "../page/text.js";
 import { pathOf } from "./paths.js";
 
@@ -23,6 +23,16 @@ function tonight() {
   return date.toISOString();
 }
 
+const expiry = (text) => moment(text, true, new Date());
+
+function expiryField(ends) {
+  const label = field("ask-ends", "aaa.ends", { value: written(ends) }, "aaa.ends-hint");
+  const read = h("small", { id: "ask-ends-read" }, reading(expiry(written(ends))));
+  label.append(" ", read);
+  label.addEventListener("input", () => { read.textContent = reading(expiry($("ask-ends").value)); });
+  return label;
+}
+
 function check(id, key, checked) {
   return h("label", { class: "check" }, h("input", { type: "checkbox", id, checked }), " ", t(key));
 }
@@ -35,7 +45,7 @@ function entered(groups) {
     withoutPassword: $("ask-open").checked && !$("ask-password").value,
     groups: groups.value(),
     // A text that is no date is sent as it is: the node says what to write instead.
-    ends: moment(ends, true) ?? ends,
+    ends: expiry(ends) ?? ends,
     blocked: $("ask-blocked").checked,
     vlan: $("ask-vlan").value,
     acl: $("ask-acl").value,
@@ -65,7 +75,7 @@ export async function openUser({ user = null, name = "", guest = false, focus, d
         field("ask-password", user?.hasPassword ? "aaa.new-password" : "aaa.password", { type: "password", autocomplete: "new-password", maxlength: 128 }),
         h("button", { type: "button", class: "quiet", "data-make": "ask-password", "data-length": 10 }, t("aaa.make"))),
       groups.element,
-      field("ask-ends", "aaa.ends", { value: written(there.ends) }, "aaa.ends-hint"),
+      expiryField(there.ends),
       field("ask-host", "aaa.host", { value: there.host ?? "", maxlength: 200 }),
       field("ask-note", "aaa.note", { value: there.note ?? "", maxlength: 200 }),
       check("ask-blocked", "aaa.blocked", there.blocked)),

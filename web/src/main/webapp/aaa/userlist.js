@@ -12,7 +12,7 @@ import { minute, t } from "../page/text.js";
 import { policyText } from "./groups.js";
 import { pathOf } from "./paths.js";
 import { inShort } from "./reasons.js";
-import { groupLinks, updateUser, userButtons, userLink } from "./useractions.js";
+import { groupLinks, isVoucher, updateUser, userButtons, userLink } from "./useractions.js";
 
 /**
  * @import { Access, User } from "./useractions.js"
@@ -53,12 +53,15 @@ async function readStates(users) {
   }
 }
 
+/** @param {string} state */
+export const stateFilter = (state) => ["guests", "unverified"].includes(state) ? { [state]: true } : { state };
+
 /** @param {string} [group] shows only its members */
 export function userRows(group) {
   /** @type {PagedRows} */
   const users = new PagedRows(async ({ state, ...request }) => {
     const page = await get("aaa/users", {
-      ...request, ...group && { group }, ...["guests", "unverified"].includes(state) ? { [state]: true } : { state },
+      ...request, ...group && { group }, ...stateFilter(state),
       withoutVouchers: state !== "voucher" && !request.text,
     });
     setTimeout(() => readStates(/** @type {User[]} */ (users.rows)));
@@ -68,7 +71,10 @@ export function userRows(group) {
 }
 
 /** @param {User} user */
-export function validity({ blocked, ends }) {
+export function validity({ name, blocked, ends }) {
+  if (blocked && isVoucher(name)) {
+    return mark("quiet", t("voucher.REVOKED"));
+  }
   if (blocked || ends && Date.parse(ends) < Date.now()) {
     return mark("quiet", t(blocked ? "aaa.is-blocked" : "aaa.is-over", { at: minute(ends ?? "") }));
   }

@@ -10,7 +10,7 @@ import { number, t } from "../page/text.js";
 import { parameter } from "../page/urlstate.js";
 import { changed } from "./useractions.js";
 import { openUser } from "./userform.js";
-import { userList, userRows } from "./userlist.js";
+import { stateFilter, userList, userRows } from "./userlist.js";
 
 if (parameter("name")) {
   location.replace(query("user.html", { name: parameter("name") }));
@@ -45,6 +45,9 @@ openListing({
   title: "aaa.users", needs: "aaa.read", read, contents: () => [accountsToCheck(), contents()],
   clicks: {
     guest: () => attempt(() => openUser({ guest: true, done: changed })),
-    export: () => attempt(() => save("aaa/users", "users.csv")),
+    export: () => attempt(() => {
+      const { text, group, state } = users.criteria();
+      return save(query("aaa/users", { text, group, ...stateFilter(state) }), "users.csv");
+    }),
   },
 });

@@ -14,6 +14,7 @@ import { hideWhatIsNotAllowed, may } from "../page/me.js";
 import { ask } from "../page/node.js";
 import { sign } from "../page/parts.js";
 import { request } from "../page/request.js";
+import { assess } from "../page/situation.js";
 import { tabs } from "../page/tabs.js";
 import { clock, duration, number, said, t } from "../page/text.js";
 import { stateText, tone } from "./alarm.js";
@@ -69,12 +70,20 @@ function clearedList() {
   });
 }
 
+/** A restart or a move is no alarm yet, but is not green either. */
+function noAlarm() {
+  const [gravest] = model.view ? assess(model.view) : [];
+  const severity = gravest?.severity ?? "good";
+  return h("section", { class: `banner ${severity}`, "data-key": "none" }, sign(severity),
+    h("div", {}, h("h2", {}, t("alarms.none")), severity !== "good" && h("p", {}, said(gravest.what))));
+}
+
 /** @param {boolean} stale */
 function contents(stale) {
   const alarms = model.view?.alarms ?? [];
   const hidden = alarms.filter((alarm) => alarm.hiddenBy);
   const open = h("div", { class: "notes" }, operation(model),
-    !stale && alarms.length === 0 && h("section", { class: "banner good", "data-key": "none" }, sign("good"), h("div", {}, h("h2", {}, t("alarms.none")))),
+    !stale && alarms.length === 0 && noAlarm(),
     alarms.filter((alarm) => !alarm.hiddenBy).map(card),
     hidden.length > 0 && h("details", { class: "card", "data-key": "hidden" },
       h("summary", {}, t("alarms.consequences", { number: number(hidden.length) })), h("div", { class: "notes" }, hidden.map(card))));

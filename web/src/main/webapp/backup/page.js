@@ -3,11 +3,12 @@
 import { buttons, openDialog } from "../page/dialog.js";
 import { h, morph } from "../page/dom.js";
 import { complaints, openPage, pause, refused } from "../page/frame.js";
+import { confirmAction } from "../page/listing.js";
 import { loading } from "../page/loading.js";
 import { may } from "../page/me.js";
 import { Refusal, isSignedIn } from "../page/node.js";
 import { download, request } from "../page/request.js";
-import { t } from "../page/text.js";
+import { clock, t } from "../page/text.js";
 import { coverageCard, isReplicated, nameOf } from "./coverage.js";
 import { askPassphrase } from "./passphrase.js";
 import { askReplace, askRestore, restoredCard } from "./recovery.js";
@@ -154,10 +155,15 @@ const ACTIONS = {
     const restored = model.activity?.restored.find((one) => one.id === id);
     return restored && askReplace(restored, () => attempt(() => startRun(`${restoredPath(id)}/replace`, {})));
   },
-  discard: (id) => attempt(async () => {
-    await request("DELETE", restoredPath(id));
-    model.run = null;
-  }),
+  discard: (id) => {
+    const restored = model.activity?.restored.find((one) => one.id === id);
+    return restored && confirmAction(t("clusterbackup.restored", { database: nameOf(restored), time: clock(restored.time) }),
+      "clusterbackup.discard-why", "clusterbackup.discard", async () => {
+        await request("DELETE", restoredPath(id));
+        model.run = null;
+        await refresh();
+      });
+  },
   drill: () => askPassphrase({
     title: t("clusterbackup.drill-title"), text: t("clusterbackup.drill-about"), confirm: t("clusterbackup.drill"), isNew: false, hasDefault: hasDefault(),
   }, (body) => startRun("cluster-backup/drills", body)),

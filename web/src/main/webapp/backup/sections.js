@@ -7,7 +7,7 @@ import { small } from "../page/listing.js";
 import { may } from "../page/me.js";
 import { sign } from "../page/parts.js";
 import { sortBy } from "../page/sortkey.js";
-import { both, bytes, has, minute, t } from "../page/text.js";
+import { both, bytes, has, t, zoned } from "../page/text.js";
 import { headline } from "./status.js";
 
 /**
@@ -43,7 +43,7 @@ export function statusBanner(status, busy) {
       ] : warningLines(lastSuccess?.warnings.filter((warning) => !stores.some(({ gap }) => gap === warning))),
       problems.map((problem) => h("p", {}, withCommands(problem))),
       state === "NONE" && h("p", {}, t("clusterbackup.contents")),
-      h("p", { class: "advice" }, nextRun ? t("clusterbackup.next-run", { time: minute(nextRun) }) : t("clusterbackup.no-schedule"))),
+      h("p", { class: "advice" }, nextRun ? t("clusterbackup.next-run", { time: zoned(nextRun) }) : t("clusterbackup.no-schedule"))),
     may("backup.manage") && button("create", "clusterbackup.create-open", { class: state === "OK" ? null : "main", disabled: busy }));
 }
 

@@ -89,7 +89,7 @@ const title = (instance, name) => [
 export function healthTable(cluster) {
   const instances = instancesOf(cluster);
   const nodes = [...new Set(instances.flatMap((one) => [one.home, one.backup]))];
-  const rows = instances.flatMap((instance) => [instance.services, instance.databases].flatMap((parts) =>
+  const rows = instances.flatMap((instance) => [instance.databases, instance.services].flatMap((parts) =>
     [...new Set(parts.map((part) => part.name))].map((name) => {
       /** @type {(Health | null)[]} */
       const states = nodes.map((node) => {

@@ -17,8 +17,9 @@ export function jobTitle(job) {
 }
 
 function work(job, one) {
-  const tone = TONES[one.state] ?? "quiet";
-  const key = job.kind === "CHECK" && one.state === "DONE" ? "devices.work-COMPARED" : `devices.work-${one.state}`;
+  const differs = job.kind === "CHECK" && one.state === "DONE";
+  const tone = differs ? "warn" : TONES[one.state] ?? "quiet";
+  const key = differs ? "devices.work-COMPARED" : `devices.work-${one.state}`;
   return h("span", { class: `mark ${tone}` }, sign(tone), h("span", {}, t(key), one.step && ` · ${t(`devices.step-${one.step}`)}`));
 }
 

@@ -15,7 +15,9 @@ export function trouble(one) {
 export function fact(one) {
   const place = one.place || t(`devices.fact-${one.subject}`);
   const key = !one.now ? "devices.adds" : !one.wanted ? "devices.takes" : "devices.changes";
-  return t(key, { what: t(`devices.fact-${one.subject}`), place, now: one.now, wanted: one.wanted });
+  // These words only say that the server is listed.
+  const shown = (value) => ["asked", "traps"].includes(value) ? place : value;
+  return t(key, { what: t(`devices.fact-${one.subject}`), place, now: shown(one.now), wanted: shown(one.wanted) });
 }
 
 // A device as the last check found it.

@@ -52,8 +52,8 @@ export function letButtonsAct({ model, draw }) {
     const { do: kind, instance } = event.target.closest("button[data-do]")?.dataset ?? {};
     if (kind === "dismiss") {
       shown(null);
-    } else if (["hold", "release"].includes(kind)) {
-      askHold(kind, instance, shown);
+    } else if (["hold", "extend", "release"].includes(kind)) {
+      askHold(kind, instance, shown, find(model.view, instance)?.instance.hold?.reason);
     } else if (kind?.endsWith("_SERVICE")) {
       actOnService(event.target.closest("button").dataset, (failed) => shown(failed ? notBegun(kind, instance, failed) : null));
     } else if (COPY_ACTIONS.includes(kind)) {
@@ -76,10 +76,10 @@ async function send(kind, instance, request, shown) {
   }
 }
 
-function askHold(kind, instance, shown) {
-  openDialog(holdForm(kind, instance), () => {
+function askHold(kind, instance, shown, reason) {
+  openDialog(holdForm(kind, instance, reason), () => {
     const { path: where, options } = holdRequest(kind, instance, (id) => $(id).value.trim());
-    send(kind.toUpperCase(), instance, () => ask(where, options, 15000), shown);
+    send(kind === "release" ? "RELEASE" : "HOLD", instance, () => ask(where, options, 15000), shown);
   });
 }
 

@@ -4,6 +4,7 @@ import { h } from "./dom.js";
 import { query, save } from "./form.js";
 import { list } from "./list.js";
 import { attempt, button, get, openListing, small } from "./listing.js";
+import { periodFilters, withPeriod } from "./moment.js";
 import { PagedRows } from "./pagedrows.js";
 import { clock, has, message, t } from "./text.js";
 
@@ -11,9 +12,9 @@ import { clock, has, message, t } from "./text.js";
 const WHEN = { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", second: "2-digit" };
 
 const records = new PagedRows(async (request) => {
-  const page = await get("audit", { ...request, merge: true });
+  const page = await get("audit", { ...withPeriod(request), merge: true });
   return { ...page, rows: page.records };
-});
+}, { filters: ["who", "since", "until"] });
 
 function what(record) {
   return [h("div", {}, message(record, "action")), h("div", { class: "label" }, record.object)];
@@ -26,7 +27,7 @@ function change(record) {
 
 function outcome(record) {
   const key = `audit.${record.outcome}`;
-  return `${has(key) ? t(key) : record.outcome}${record.times > 1 ? ` ×${record.times}` : ""}`;
+  return h("span", { title: record.outcome }, t(has(key) ? key : "audit.REFUSED"), record.times > 1 && ` ×${record.times}`);
 }
 
 function contents() {
@@ -34,6 +35,7 @@ function contents() {
     records.page.silent.map((member) => h("p", { class: "note warn" }, t("audit.silent", { member }))),
     list({
       name: "records", title: "audit.title", rows: records, search: "audit.search", empty: "audit.none", actions: [button("audit.save", "save-audit")],
+      filters: [{ name: "who", label: "audit.who" }, ...periodFilters()],
       columns: [
         ["audit.when", (one) => h("time", {}, clock(one.time, WHEN))], ["audit.who", (one) => [one.who, small(one.from)]],
         ["audit.what", what], ["audit.change", change], ["audit.outcome", outcome],
@@ -44,5 +46,5 @@ function contents() {
 
 openListing({
   title: "audit.title", needs: "audit.read", read: () => records.read(), contents,
-  clicks: { "save-audit": () => attempt(() => save(query("audit", records.criteria()), "understudy-audit.csv")) },
+  clicks: { "save-audit": () => attempt(() => save(query("audit", withPeriod(records.criteria())), "understudy-audit.csv")) },
 });

@@ -1,11 +1,14 @@
 // Changes of the group file, from whatever page: the node says first what would change, and applies it only to the
 // version that it was made from.
 
+import { announce } from "./announce.js";
 import { buttons, isAsking, openDialog } from "./dialog.js";
 import { h } from "./dom.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { t } from "./text.js";
+
+const SETS_ASIDE = "notice.INSTANCE_ENDS";
 
 export function sent(document, version, dryRun) {
   return ask(`configuration?dryRun=${dryRun}`, {
@@ -31,16 +34,23 @@ export function confirmChange(title, send, view, done, failed) {
   if (isAsking()) {
     return;
   }
+  // The notices are the last lines of the differences, in the reader's language.
+  const told = view.differences.slice(view.differences.length - view.notices.length);
+  const setAside = told.filter((line, i) => view.notices[i].key === SETS_ASIDE);
   openDialog([
     h("h2", {}, title),
-    ...difference(view).flat(),
-    view.interrupts && h("p", { class: "problem" }, t("configuration.interrupts")),
-    buttons(t("configuration.apply-now")),
+    ...setAside.map((line) => h("p", { class: "problem" }, h("strong", {}, line.replace(/^! /, "")))),
+    ...difference({ differences: view.differences.filter((line) => !setAside.includes(line)) }).flat(),
+    view.interrupts && setAside.length === 0 && h("p", { class: "problem" }, t("configuration.interrupts")),
+    buttons(t("configuration.apply-now"), setAside.length > 0),
   ], async () => {
     try {
-      await done((await send(view.version)).version);
+      const { version } = await send(view.version);
+      announce(t("configuration.applied", { version }));
+      await done(version);
     } catch (refusal) {
       failed(refusal);
+      window.scrollTo(0, 0);
     }
   });
 }

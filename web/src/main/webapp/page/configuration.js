@@ -225,6 +225,9 @@ async function goBack(version) {
     model.problem = refused(failed);
   }
   draw();
+  if (model.problem) {
+    window.scrollTo(0, 0);
+  }
 }
 
 async function compare(from, to) {

@@ -4,18 +4,16 @@ import { h } from "./dom.js";
 import { eventBadge, eventWithDetails } from "./event.js";
 import { list } from "./list.js";
 import { get, link, openListing, reload } from "./listing.js";
-import { moment } from "./moment.js";
+import { periodFilters, withPeriod } from "./moment.js";
 import { PagedRows } from "./pagedrows.js";
 import { both, number, t } from "./text.js";
-import { parameter } from "./urlstate.js";
 
 const MOST_NEWER = 100;
 
 // `ahead` is by how much the node's clock is ahead of this one.
 const model = { instances: [], nodes: [], newer: 0, ahead: 0 };
 
-// A time that is none is left out, and its field says so.
-const find = ({ since, until, ...rest }) => get("events", { ...rest, since: moment(since, false) ?? "", until: moment(until, true) ?? "" });
+const find = (criteria) => get("events", withPeriod(criteria));
 
 const events = new PagedRows(async ({ after, limit, ...criteria }) => {
   const found = await find({ ...criteria, before: after, limit: Number(limit) + 1 });
@@ -39,7 +37,6 @@ async function poll() {
 
 function contents() {
   const choices = (name, all, options) => ({ name, label: `events.${name}`, options: [["", t(all)], ...options] });
-  const time = (name) => ({ name, label: `events.${name}`, error: moment(parameter(name)) === null && `${t("events.no-time")} ${t("events.time-hint")}` });
   const newer = model.newer >= MOST_NEWER ? `${number(MOST_NEWER - 1)}+` : number(model.newer);
   return [list({
     name: "events", title: "events.title", rows: events, key: (one) => one.number, search: "events.text", empty: "events.none",
@@ -47,7 +44,7 @@ function contents() {
     filters: [
       choices("instance", "events.all-instances", model.instances.map((name) => [name, name])),
       choices("node", "events.all-nodes", model.nodes.map((name) => [name, name])),
-      choices("severity", "events.all-severities", [["WARNING,ALARM", t("events.grave")], ["ALARM", t("events.gravest")]]), time("since"), time("until"),
+      choices("severity", "events.all-severities", [["WARNING,ALARM", t("events.grave")], ["ALARM", t("events.gravest")]]), ...periodFilters(),
     ],
     tone: (one) => one.severity === "ALARM" && "alarm",
     columns: [

@@ -48,7 +48,7 @@ export function field({ name, label, hint, errors, key = name, changed = false, 
 export function formErrors(errors, names) {
   return h("div", { class: "form-errors", "data-key": "errors", role: "alert", tabindex: -1 },
     errors.filter((error) => !names.includes(error.field))
-      .map((error) => h("p", { class: "note warn" }, error.field.includes(".") && `${error.field}: `, sentence(error))));
+      .map((error) => h("p", { class: "note warn" }, error.field.includes(".") && `${error.field.replace(/ \(line \d+\)/, "")}: `, sentence(error))));
 }
 
 export function focusFirstError() {

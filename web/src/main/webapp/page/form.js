@@ -1,9 +1,10 @@
 // Pages with lists and forms have this in common: asking, searching, filling in, saving.
 
-import { buttons, openDialog } from "./dialog.js";
+import { announce } from "./announce.js";
+import { buttons, isAsking, openDialog } from "./dialog.js";
 import { h } from "./dom.js";
-import { refused } from "./frame.js";
 import { ask, credentials } from "./node.js";
+import { showRefusal } from "./refusal.js";
 import { ROOT, query } from "./root.js";
 import { t } from "./text.js";
 
@@ -14,32 +15,46 @@ export { query };
 // A name like host/pc-7 is several steps of a path: proxies refuse a stroke that is written as %2F.
 export const inPath = (name) => name.split("/").map(encodeURIComponent).join("/");
 
-export function send(method, path, body) {
-  return ask(path, { method, headers: { "Content-Type": "application/json" }, ...(body ? { body: JSON.stringify(body) } : {}) }, 20000);
+export async function send(method, path, body) {
+  const isNew = body?.version === "none";
+  const sent = !isNew && $("ask-overwrite")?.checked && body?.version ? { ...body, version: undefined } : body;
+  try {
+    return await ask(path, { method, headers: { "Content-Type": "application/json" }, ...(sent ? { body: JSON.stringify(sent) } : {}) }, 20000);
+  } catch (failed) {
+    if (isNew && failed.problem?.code === "EDIT_CONFLICT") {
+      failed.problem = { ...failed.problem, code: "NAME_TAKEN", next: null };
+    }
+    throw failed;
+  }
 }
 
 export function field(id, key, attributes = {}, hint) {
   return h("label", {}, h("span", {}, t(key)), h("input", { id, autocomplete: "off", ...attributes }), hint && h("small", {}, t(hint)));
 }
 
-// Asks again with what was entered where the node refuses.
+// Asks again with what was entered where the node refuses. Returns a function that opens it again as it is.
 export function form(title, contents, now, act, focus) {
-  const all = [h("h2", {}, title.replace(/…$/, "")), ...contents, h("p", { class: "problem", id: "ask-problem", role: "alert" }), buttons(now, true)];
-  const again = (problem) => {
-    openDialog(all, async () => {
+  const heading = title.replace(/…$/, "");
+  const all = [h("h2", {}, heading), ...contents];
+  const again = (failed) => {
+    openDialog([...all, buttons(now, true)], async () => {
+      const overwrite = $("ask-overwrite");
       try {
         await act();
-      } catch (failed) {
-        again(refused(failed));
+        if (!isAsking() && !document.querySelector("main .notes .alarm")) {
+          announce(t("form.done", { title: heading }));
+        }
+      } catch (refusal) {
+        again(refusal);
+      } finally {
+        overwrite?.closest("label").remove();
       }
     });
-    $("ask-problem").textContent = problem;
-    if (problem) {
-      $("ask-problem").scrollIntoView({ block: "nearest" });
-    }
+    showRefusal(failed);
   };
-  again("");
+  again(null);
   $(focus)?.focus();
+  return () => again(null);
 }
 
 // A password or secret that nobody has to think of. Signs that look alike are left out: people copy it by hand.

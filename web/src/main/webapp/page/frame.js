@@ -21,7 +21,12 @@ export const redraw = () => drawPage();
 
 // Why a request came to nothing, in a sentence and its next step.
 export function refused(failed) {
-  return failed instanceof Refusal ? `${failed.problem.detail} ${failed.problem.next ?? ""}`.trim() : t("who.silent");
+  if (!(failed instanceof Refusal)) {
+    return t("who.silent");
+  }
+  const { detail, next, fields } = failed.problem;
+  // The advice for a field is in the detail; the general one speaks of a request.
+  return `${detail} ${fields ? "" : next ?? ""}`.trim();
 }
 
 // Reads what a page shows, and again until the node has told it; `model.silent` says meanwhile why there is nothing new.

@@ -9,6 +9,8 @@ import { sign } from "./parts.js";
 import { offer } from "./situation.js";
 import { clock, duration, millis, number, said, t } from "./text.js";
 
+const DAY_MILLIS = 86400000;
+
 // In an answer that is old nothing can be relied on: all else is paled.
 export function stale({ staleSeconds }) {
   return staleSeconds > 0 && h("section", { class: "banner alarm", "data-key": "stale", role: "alert" }, sign("alarm"),
@@ -24,8 +26,15 @@ export function banner(found, ...more) {
       h("p", { class: "severity" }, t(`severity.${found.severity}`), found.severity !== "good" && since(found)),
       h("h2", {}, said(found.what)),
       found.why && found.severity !== "good" && h("p", {}, withCommands(said(found.why))),
-      h("p", { class: "advice" }, withCommands(said(found.next))), more),
+      h("p", { class: "advice" }, withCommands(nextStep(found))), more),
     remedy(found));
+}
+
+// For a day after a failover, copied files may still need the operator.
+function nextStep({ severity, next, instance }) {
+  const move = instance?.lastMove;
+  const lossy = severity === "good" && move?.kind === "FAILOVER" && instance.files?.length > 0 && Date.now() - Date.parse(move.time) < DAY_MILLIS;
+  return lossy ? t("files.after-failover", { instance: instance.name }) : said(next);
 }
 
 function since(found) {

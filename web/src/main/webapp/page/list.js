@@ -21,6 +21,7 @@ import { parameter, setParameters } from "./urlstate.js";
  * @property {string} label
  * @property {string[][]} [options] pairs of value and text; without them it is a text field
  * @property {string | false} [error]
+ * @property {string} [note] how its value was read
  * @typedef {Pick<TableOptions, "columns" | "kind" | "key" | "describe" | "tone" | "menu"> & ListOptions} Options
  * @typedef {object} ListOptions all labels are text keys
  * @property {string} name unique on the page
@@ -111,7 +112,8 @@ export function list(options) {
   const counted = total > 0 && (Boolean(bulk) || filtered || total > ROWS_WITHOUT_SEARCH);
   return h("section", { class: "card list", "data-key": `list-${name}`, "data-list": name, "aria-label": labelText(title) },
     toolbar(options),
-    filters.map(({ label, error }) => error ? h("p", { class: "because", role: "alert" }, `${t(label)}: ${error}`) : null),
+    filters.map(({ label, error, note }) => error ? h("p", { class: "because", role: "alert" }, `${t(label)}: ${error}`)
+      : note ? h("p", { class: "label" }, `${t(label)}: ${note}`) : null),
     about ? h("div", { class: "label about", "data-key": "about" }, about) : null,
     h("div", { class: "toolbar list-status", "data-key": "status", role: "status" }, bulk && selection.bar(bulk) || [
       shown.length === 0 ? t(filtered ? "list.no-match" : empty) : counted && t("list.shown", { shown: number(shown.length), total: number(total) }),

@@ -65,11 +65,14 @@ export async function attempt(work) {
 
 export const reload = () => attempt(() => page.read());
 
+// A form that is sent again after a conflict needs the present version.
+document.addEventListener("edit-conflict", () => page && reload());
+
 // Asks, acts and reloads. `about` and `verb` are text keys.
 export function confirmAction(title, about, verb, work) {
   form(title, [h("p", {}, t(about))], t(verb).replace(/…$/, ""), async () => {
     await work();
-    await reload();
+    await (page && reload());
   });
 }
 

@@ -2,10 +2,12 @@
 
 import "./top.js";
 import { openOwnTotp } from "../totp/account.js";
+import { announce } from "./announce.js";
 import { buttons, closeButton, openDialog } from "./dialog.js";
 import { Refusal, ask, begin, credentials, isSignedIn, signOut } from "./node.js";
 import { h } from "./dom.js";
 import { showMenu } from "./menu.js";
+import { ROOT } from "./root.js";
 import { t } from "./text.js";
 
 const $ = (id) => document.getElementById(id);
@@ -13,7 +15,7 @@ const $ = (id) => document.getElementById(id);
 // What a button of the page needs; one that is not here is for everybody.
 const NEEDS = {
   SWITCHOVER: "instance.move", FAILOVER: "instance.move", FALLBACK: "instance.move", RECOVER: "instance.move",
-  RESYNC: "instance.move", hold: "instance.hold", release: "instance.hold", START_SERVICE: "service.run",
+  RESYNC: "instance.move", hold: "instance.hold", extend: "instance.hold", release: "instance.hold", START_SERVICE: "service.run",
   BACKUP: "copies.run", DRILL: "copies.run", STOP_RUN: "copies.run", UNPACK: "copies.run",
   RESTORE: "copies.restore", BACK: "copies.restore",
 };
@@ -23,6 +25,8 @@ let me = null;
 export function may(permission) {
   return me?.permissions.includes(permission) ?? false;
 }
+
+export const ownRole = () => me?.role;
 
 // Whether a built-in service is set up on this node.
 export function hasPart(part) {
@@ -77,14 +81,21 @@ function askPassword(problem) {
     h("h2", {}, t("who.own-title", { name: me.name })),
     field("ask-password", "who.password", "current-password"),
     field("ask-fresh", "who.fresh", "new-password"),
+    field("ask-repeated", "selfservice.repeat", "new-password"),
     h("p", {}, t("who.fresh-why")),
     problem && h("p", { class: "problem", role: "alert" }, problem),
     h("p", { class: "deeds" }, h("button", { type: "button", id: "own-totp", class: "quiet" }, `${t("totp.title")}…`),
+      h("a", { class: "button quiet", href: `${ROOT}people.html#tokens` }, t("people.tokens")),
       h("button", { type: "button", id: "out-everywhere", class: "quiet" }, t("who.out-everywhere"))),
     buttons(t("who.change"), true),
   ], async () => {
+    if ($("ask-fresh").value !== $("ask-repeated").value) {
+      askPassword(t("selfservice.differ"));
+      return;
+    }
     try {
       await begin("session/password", { password: $("ask-password").value, fresh: $("ask-fresh").value }, "PUT", credentials());
+      announce(t("selfservice.changed"));
     } catch (failed) {
       askPassword(failed instanceof Refusal ? `${failed.problem.detail} ${failed.problem.next ?? ""}` : t("who.silent"));
     }

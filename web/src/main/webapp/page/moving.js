@@ -3,6 +3,7 @@
 import { alike, outage } from "./cost.js";
 import { h } from "./dom.js";
 import { sign } from "./parts.js";
+import { otherNode } from "./situation.js";
 import { sortBy } from "./sortkey.js";
 import { both, duration, millis, t, word } from "./text.js";
 
@@ -19,10 +20,12 @@ export function follow(before, { asked, instance, moves, served, view }, now) {
   if (before?.over) {
     // After a move that failed, what asked for it may be told to run a little longer.
     const other = asked?.id === before.asked ? null : asked;
-    return now - before.over < SHOWN_AFTER && !begins(before, { asked: other, instance, served, view }) ? before : null;
+    const next = { from: served, to: otherNode(instance, served) };
+    const outdated = moves[0]?.epoch > before.done.epoch || begins(next, { asked: other, instance, served, view });
+    return now - before.over < SHOWN_AFTER && !outdated ? before : null;
   }
   if (!before) {
-    const to = served === instance.home ? instance.backup : instance.home;
+    const to = otherNode(instance, served);
     const move = { from: served, to, asked: asked?.id, began: now, since: now, epoch: moves[0]?.epoch ?? 0, took: {} };
     return served && begins(move, { asked, instance, served, view })
       ? { ...move, parts: parts(instance, moves, asked?.kind), at: at(instance, move) } : null;
@@ -101,6 +104,6 @@ export const MOVE_COLUMNS = [
     h("summary", {}, t(move.succeeded ? "moves.what" : "moves.failed", { ...move, kind: word("movekind", move.kind) })),
     h("ol", { class: "phases" }, move.phases.filter((one) => one.millis !== null).map((one) =>
       h("li", {}, word("movephase", one.phase), " ", h("small", {}, millis(one.millis))))))],
-  ["moves.why", (move) => word("reason", move.reason)],
+  ["moves.why", (move) => move.kind === "SWITCHOVER" ? t("moves.requested") : word("reason", move.reason)],
   ["moves.outage", (move) => move.succeeded ? sortBy(outage(move), duration(outage(move) / 1000)) : "–"],
 ];

@@ -1,10 +1,11 @@
 // The page of notices: who outside the cluster is told what is the matter, whether that arrives, and who may read by SNMP.
 
+import { isAsking } from "./dialog.js";
 import { h } from "./dom.js";
 import { $, form, send } from "./form.js";
 import { redraw } from "./frame.js";
 import { list } from "./list.js";
-import { attempt, button, openListing, small } from "./listing.js";
+import { attempt, button, confirmAction, openListing, small } from "./listing.js";
 import { may } from "./me.js";
 import { ask } from "./node.js";
 import { badge, fact } from "./parts.js";
@@ -33,6 +34,7 @@ const EXAMPLES = {
   snmp: "10.0.0.9:162", mail: "smtp.example.org:587", syslog: "10.0.0.9:514",
   url: "https://chat.example.org/hook", sender: "understudy@example.org", to: "admin@example.org",
 };
+const REQUIRED = ["name", "address", "url", "sender", "to"];
 const HINTED = ["url", "token"];
 const PAGERDUTY_URL = "https://events.pagerduty.com/v2/enqueue";
 const FLAGS = ["events", "inform", "tcp"];
@@ -119,7 +121,7 @@ function field(key, value, example, known) {
   const secret = SECRETS.includes(key);
   const input = key in CHOICES ? choice(key, value) : h("input", {
     id, value: Array.isArray(value) ? value.join(", ") : value ?? "", placeholder: EXAMPLES[key] ?? example,
-    autocomplete: secret ? "new-password" : "off", spellcheck: "false", type: secret ? "password" : "text",
+    autocomplete: secret ? "new-password" : "off", spellcheck: "false", type: secret ? "password" : "text", required: REQUIRED.includes(key),
   });
   return h("label", {}, h("span", {}, t(`notices.${key}`), secret && known ? ` ${t("notices.kept")}` : null), input,
     HINTED.includes(key) && h("small", {}, t(`notices.${key}-hint`)));
@@ -146,20 +148,10 @@ function written(key) {
 const entered = (keys) => Object.fromEntries(keys.map((key) => [key, written(key)]).filter(([, value]) => value !== undefined));
 
 async function save(change) {
-  try {
-    model.view = await ask("notices", {
-      method: "PUT", headers: { "Content-Type": "application/json", "If-Match": `"${model.view.version}"` },
-      body: JSON.stringify({ settings: { ...model.view.settings, ...change } }),
-    }, 15000);
-  } catch (failed) {
-    // Each mistake names its field, by the last word of the field's key.
-    const mistakes = failed.problem?.problems;
-    if (mistakes) {
-      failed.problem.detail = mistakes.map(({ field: key, problem, mend }) => `${key.split(".").pop()} ${problem}: ${mend}`).join("; ");
-      failed.problem.next = "";
-    }
-    throw failed;
-  }
+  model.view = await ask("notices", {
+    method: "PUT", headers: { "Content-Type": "application/json", "If-Match": `"${model.view.version}"` },
+    body: JSON.stringify({ settings: { ...model.view.settings, ...change } }),
+  }, 15000);
   redraw();
 }
 
@@ -172,10 +164,10 @@ function fill(title, keys, now, make, example, known) {
 function edit(kind, before) {
   const machine = kind === "snmp" || kind === "syslog";
   const now = before ?? { kind, from: machine ? "info" : "warning", events: machine, inform: true };
-  const all = model.view.settings.destinations;
   fill(t(`notices.kind-${kind}`), ["name", ...FIELDS[kind], "from", "events"], now, (fresh) => {
     const one = { kind, ...fresh };
-    return { destinations: before ? all.map((other) => other === before ? one : other) : [...all, one] };
+    const all = model.view.settings.destinations;
+    return { destinations: before && named(before.name) ? all.map((other) => other.name === before.name ? one : other) : [...all, one] };
   }, EXAMPLES[kind], Boolean(before));
 }
 
@@ -188,9 +180,8 @@ function test(name) {
 }
 
 function remove(name) {
-  const one = named(name);
   form(t("notices.remove-title", { name }), [h("p", {}, t("notices.remove-why"))], t("notices.remove"),
-    () => save({ destinations: model.view.settings.destinations.filter((other) => other !== one) }));
+    () => save({ destinations: model.view.settings.destinations.filter((other) => other.name !== name) }));
 }
 
 document.addEventListener("change", (event) => event.target.id === "notice-version" && fitting());
@@ -201,11 +192,16 @@ document.addEventListener("change", (event) => {
 });
 openListing({
   title: "notices.title", needs: "notices.read", read, contents,
+  // An open form keeps the version that it shows.
+  pollMillis: 5000, poll: async () => {
+    const view = await ask("notices");
+    model.view = isAsking() ? { ...view, version: model.view.version, settings: model.view.settings } : view;
+  },
   clicks: {
     test, remove, add: (kind) => edit(kind), change: (name) => edit(named(name).kind, named(name)),
     manner: () => fill(t("notices.manner"), ["language", "repeat-alarms", "repeat-warnings"], model.view.settings, (fresh) => fresh),
     agent: () => fill(t("notices.agent"), ["port", ...ACCESS], model.view.settings.agent ?? { port: 161 }, (fresh) => ({ agent: fresh }), "",
       Boolean(model.view.settings.agent)),
-    "no-agent": () => attempt(() => save({ agent: undefined })),
+    "no-agent": () => confirmAction(t("notices.agent"), "notices.remove-agent-why", "notices.remove", () => save({ agent: undefined })),
   },
 });

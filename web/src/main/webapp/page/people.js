@@ -1,11 +1,12 @@
 // The page of accounts and tokens, for administrators. It is read when it is opened and after each change.
 
-import { buttons, closeButton, openDialog } from "./dialog.js";
+import { closeButton, openDialog } from "./dialog.js";
 import { h } from "./dom.js";
+import { form } from "./form.js";
 import { refused } from "./frame.js";
 import { list } from "./list.js";
 import { button, confirmAction, link, openListing, reload } from "./listing.js";
-import { may } from "./me.js";
+import { may, ownRole } from "./me.js";
 import { ask } from "./node.js";
 import { sortBy } from "./sortkey.js";
 import { changeDirectory, changeProvider, readSources, sources } from "./sources.js";
@@ -20,6 +21,10 @@ const $ = (id) => document.getElementById(id);
 const model = { accounts: [], tokens: [], permissions: [] };
 
 async function read() {
+  if (!may("people.read")) {
+    model.tokens = await ask("people/tokens");
+    return;
+  }
   [model.accounts, model.tokens, model.permissions] =
     await Promise.all(["people/accounts", "people/tokens", "people/permissions"].map((path) => ask(path)));
   await readSources();
@@ -63,7 +68,7 @@ function tokens() {
 }
 
 function contents() {
-  return tabs(["list", "people.title", [accounts(), roles()]], ["tokens", "people.tokens", tokens()], ["sources", "people.external", sources(button)]);
+  return !may("people.read") ? [tokens()] : tabs(["list", "people.title", [accounts(), roles()]], ["tokens", "people.tokens", tokens()], ["sources", "people.external", sources(button)]);
 }
 
 function field(id, key, attributes = {}) {
@@ -72,7 +77,7 @@ function field(id, key, attributes = {}) {
 
 function roleField(chosen) {
   return h("label", {}, h("span", {}, t("people.role")), h("select", { id: "ask-role" },
-    ROLES.map((role) => h("option", { value: role, selected: role === chosen }, t(`role-of.${role}`)))));
+    ROLES.slice(0, ROLES.indexOf(ownRole()) + 1 || undefined).map((role) => h("option", { value: role, selected: role === chosen }, t(`role-of.${role}`)))));
 }
 
 function passwordField(required) {
@@ -88,23 +93,12 @@ function sent(method, body, version) {
   };
 }
 
-// Asks again with what was entered where the node refuses. Returns what opens it again as it is.
 function dialog(title, fields, now, act) {
-  const contents = [h("h2", {}, title), ...fields, h("p", { class: "problem", id: "ask-problem", role: "alert" }), buttons(now, true)];
-  const again = (problem) => {
-    openDialog(contents, async () => {
-      try {
-        const next = await act();
-        await reload();
-        next?.();
-      } catch (failed) {
-        again(refused(failed));
-      }
-    });
-    $("ask-problem").textContent = problem;
-  };
-  again("");
-  return () => again("");
+  return form(title, fields, now, async () => {
+    const next = await act();
+    await reload();
+    next?.();
+  });
 }
 
 function add() {
@@ -116,11 +110,12 @@ function add() {
 
 function change(account) {
   const path = `people/accounts/${encodeURIComponent(account.name)}`;
+  const version = () => (model.accounts.find((one) => one.name === account.name) ?? account).version;
   dialog(t("people.change-title", { name: account.name }), [roleField(account.role), passwordField(false), h("p", {}, t("people.change-why")),
     h("label", { class: "check" }, h("input", { type: "checkbox", id: "ask-remove" }), " ", t("people.remove-account"))], t("people.change-now"),
-  () => ($("ask-remove").checked ? ask(path, sent("DELETE", null, account.version), 15000)
+  () => ($("ask-remove").checked ? ask(path, sent("DELETE", null, version()), 15000)
     : ask(path, sent("PUT", { role: $("ask-role").value, ...($("ask-password").value ? { password: $("ask-password").value } : {}) },
-      account.version), 15000)).then(() => undefined));
+      version()), 15000)).then(() => undefined));
 }
 
 function resetTotp(name) {
@@ -128,19 +123,29 @@ function resetTotp(name) {
     () => ask(`people/accounts/${encodeURIComponent(name)}/totp`, sent("DELETE"), 15000).then(() => undefined));
 }
 
+// A token cannot confirm a password, so it has such a permission only if it is named.
+function permissionFields() {
+  const rows = model.permissions.filter((row) => row.administrator === "WITH_PASSWORD");
+  return rows.length > 0 && h("details", {}, h("summary", {}, t("people.token-permissions")), rows.map(({ name }) =>
+    h("label", { class: "check" }, h("input", { type: "checkbox", name: "permission", value: name }), " ", t(`permission.${name}`))));
+}
+
 function addToken() {
   dialog(t("people.token-title"), [field("ask-name", "people.program", { required: true, maxlength: 256 }), roleField("viewer"),
-    field("ask-days", "people.days", { type: "number", min: 1, max: 366, value: 90, required: true })], t("people.token-now"),
+    field("ask-days", "people.days", { type: "number", min: 1, max: 366, value: 90, required: true }), permissionFields()], t("people.token-now"),
   async () => {
     const made = await ask("people/tokens",
-      sent("POST", { name: $("ask-name").value, role: $("ask-role").value, days: Number($("ask-days").value) }), 15000);
+      sent("POST", {
+        name: $("ask-name").value, role: $("ask-role").value, days: Number($("ask-days").value),
+        permissions: [...document.querySelectorAll("#ask [name=permission]:checked")].map((box) => box.value),
+      }), 15000);
     return () => openDialog([h("h2", {}, t("people.token-made")), h("p", {}, t("people.token-once")),
       h("input", { readonly: true, value: made.token, "aria-label": t("token.label") }), closeButton()], () => {});
   });
 }
 
 openListing({
-  title: "people.title", needs: "people.read", read, contents,
+  title: () => t(may("people.read") ? "people.title" : "people.tokens"), needs: "cluster.read", read, contents,
   clicks: {
     add, token: addToken, "reset-totp": resetTotp,
     account: (name) => change(model.accounts.find((one) => one.name === name)),

@@ -42,7 +42,7 @@ export function page(model) {
       linkTo(elsewhere.instance)),
     operation(model),
     banner(found, evidenceLines(evidence)),
-    instance.hold && held(instance.hold),
+    instance.hold && held(instance),
     tabs(
       ["overview", "nav.overview", [
         h("section", { class: "card", "data-key": "pair" }, drawing(view, instance), advice(group, instance)),
@@ -67,10 +67,11 @@ function nodeState({ node, state, pairState, reason }) {
     ![null, undefined, "NORMAL", "UNKNOWN"].includes(reason) && ` (${word("reason", reason)})`));
 }
 
-function held(hold) {
+function held({ name, hold }) {
   return h("section", { class: "note busy", "data-key": "hold" }, sign("busy"), h("div", {},
     h("p", {}, t("hold.who", { by: caller(hold.by), since: clock(hold.since), reason: hold.reason })),
-    h("p", {}, t("hold.until", { until: clock(hold.until), left: duration(Math.max(0, hold.leftMillis) / 1000) }))));
+    h("p", {}, t("hold.until", { until: clock(hold.until), left: duration(Math.max(0, hold.leftMillis) / 1000) }))),
+  h("button", { type: "button", "data-do": "extend", "data-instance": name }, t("hold.extend")));
 }
 
 // The advice of the gravest state, where the headline does not say it already.

@@ -41,9 +41,10 @@ function upload(dryRun) {
 function faults(report) {
   return [
     h("p", { class: "because" }, t("sheet.faulty", { rows: number(report.faultyRows) })),
-    table({ rows: report.faults.slice(0, 20), columns: [
+    table({ rows: report.faults, columns: [
       ["sheet.row", (one) => one.row], ["sheet.column", (one) => t(`${hooks.part}.${one.field}`)],
       ["sheet.there", (one) => one.value || "–"], ["sheet.instead", (one) => t(`sheet.fault-${one.code}`)]] }),
+    new Set(report.faults.map((one) => one.row)).size < report.faultyRows && h("p", { class: "label" }, t("sheet.more-faults")),
   ];
 }
 
@@ -79,8 +80,8 @@ export function sheets(part, kind) {
     Object.assign(model, { file: null, mapped: null, report: null });
   }
   hooks = { part, kind };
-  // A new key replaces the fields, so that the same file can be chosen again.
-  return [h("section", { class: "card", "aria-label": t("sheet.title"), "data-key": `sheets-${drawn++}` },
+  // A new key replaces the fields, so that the same file can be chosen again. An empty field stays, as it may be in use.
+  return [h("section", { class: "card", "aria-label": t("sheet.title"), "data-key": `sheets-${model.file ? drawn++ : kind}` },
     h("h2", {}, t("sheet.title")),
     h("p", { class: "label" }, t(`${part}.sheet-${kind}`)),
     h("div", { class: "file" },

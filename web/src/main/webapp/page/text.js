@@ -134,6 +134,11 @@ export function minute(iso) {
   return clock(iso, { hour: "2-digit", minute: "2-digit" });
 }
 
+// A time that somebody has typed, or that is planned in another zone.
+export function zoned(iso) {
+  return clock(iso, { year: "numeric", month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", timeZoneName: "short" });
+}
+
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)$/;
 
 export function localTime(value) {

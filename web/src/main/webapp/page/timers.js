@@ -222,7 +222,10 @@ async function apply() {
     };
     try {
       // Held against the version whose values are on the page.
-      const tree = { version: model.version, group: { ...group, timers: values() } };
+      // A timer that is not written keeps following the others, as the lease does.
+      const timers = typeof group.timers === "string" && group.timers !== "fast" ? values()
+        : { ...(group.timers === "fast" ? {} : group.timers), ...model.typed };
+      const tree = { version: model.version, group: { ...group, timers } };
       model.problem = await changeGroup(t("timers.apply-title", { group: model.name }), tree, async (version) => {
         model.applied = version;
         model.typed = {};

@@ -44,7 +44,7 @@ export function report(rehearsal) {
     measured && list({ name: "services", title: "services.title", titled: true, rows: result.services, key: (one) => `${one.probe} ${one.name}`, columns: [
       ["rehearse.report.service", (one) => one.name], ["rehearse.report.outage", (one) => time(one.outageMillis)],
       ["rehearse.report.return-outage", (one) => time(one.returnOutageMillis)], ["rehearse.report.missing", (one) => one.missingWrites ?? "–"],
-      ["rehearse.report.probe", (one) => one.probe], ["rehearse.report.answered", (one) => number(one.answered)],
+      ["rehearse.report.probe", (one) => t(`rehearsals.probe-${one.probe}`)], ["rehearse.report.answered", (one) => number(one.answered)],
       ["rehearse.report.unanswered", (one) => number(one.unanswered)],
     ] }),
     // The outages above are what clients saw, so the moves' own figure is left out.

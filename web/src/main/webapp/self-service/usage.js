@@ -29,6 +29,7 @@ const fact = (key, value) => h("div", {}, h("dt", {}, t(key)), h("dd", {}, value
 export function usageCard({ usage, ends }) {
   return h("section", { class: "card", id: "usage", "aria-label": t("selfservice.usage") },
     h("h2", {}, t("selfservice.usage")),
+    ends && Date.parse(ends) < Date.now() && h("p", { class: "note warn" }, t("selfservice.expired")),
     !usage && h("p", {}, t("selfservice.no-usage")),
     usage && usage.access !== "FULL" && h("p", { class: "note warn" }, t(`selfservice.access-${usage.access}`)),
     usage?.quotas.map(quotaView),

@@ -3,10 +3,12 @@ package io.understudy.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.understudy.ejb.aaa.RadiusFixture;
 import io.understudy.web.aaa.SampleCampus;
 import io.understudy.web.browser.Browser;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +64,57 @@ class RadiusUsersPageTest {
             radius.query("UPDATE nas SET secret = 'another'");
             saveAndExpectConflict(browser, "radius-device-conflict");
         }
+    }
+
+    @Test
+    void aFormSaysWhatIsWrongAndWhatHappened(@TempDir Path data) throws Exception {
+        try (RadiusFixture radius = SampleCampus.start(data.resolve("run"));
+                OpenConsole console = OpenConsole.in(data)) {
+            Browser browser = console.browser();
+            ConsoleUser user = new ConsoleUser(console.server(), browser);
+            user.visit("aaa/users.html?find=li.wei");
+            String exported = user.download("[data-what=export]");
+            assertTrue(exported.contains("li.wei") && !exported.contains("202600010002"), exported);
+
+            browser.click("[data-what=change][data-id='li.wei']");
+            browser.until("document.getElementById('ask').open");
+            enter(browser, "ends", "0:00");
+            user.sees("#ask-ends-read", "Read as");
+            enter(browser, "times", "sometimes");
+            user.confirm();
+            user.sees("#ask-times[aria-invalid] + .problem", "Wk0800");
+            browser.look("radius-user-field-error");
+
+            enter(browser, "times", "Wk0800-1800");
+            radius.query("UPDATE understudy_user SET note = 'moved'");
+            user.confirm();
+            browser.click("#ask[open] #ask-overwrite");
+            user.confirm();
+            user.sees("#announcement", "done");
+            String ends =
+                    new ObjectMapper()
+                            .readTree(console.server().get("/aaa/users/li.wei").body())
+                            .path("ends")
+                            .asText();
+            assertTrue(OffsetDateTime.parse(ends).isAfter(OffsetDateTime.now()), ends);
+
+            user.visit("aaa/quotas.html");
+            browser.click("[data-what=group][data-id='']");
+            browser.until("document.getElementById('ask').open");
+            enter(browser, "name", "staff");
+            user.confirm();
+            browser.until("document.querySelector('#ask[open] #ask-existing')");
+            browser.look("radius-group-taken");
+            browser.click("#ask-existing");
+            user.sees("#ask[open] h2", "staff");
+        }
+    }
+
+    private static void enter(Browser browser, String field, String text) {
+        browser.value(
+                "{ const one = document.getElementById('ask-%s'); one.closest('details')?.setAttribute('open', ''); one.focus(); one.select(); }"
+                        .formatted(field));
+        browser.type(text);
     }
 
     private static void saveAndExpectConflict(Browser browser, String picture) throws Exception {

@@ -127,10 +127,10 @@ class SignInPageTest {
         assertTrue(browser.value("document.getElementById('people').hidden").asBoolean());
         assertTrue(browser.value("document.getElementById('audit').hidden").asBoolean());
         browser.value("void (location.href = '/people.html')");
-        browser.until("document.querySelector('.note.alarm')?.innerText.includes('people.read')");
+        browser.until("document.querySelector('[data-what=token]')");
         browser.until("document.getElementById('me')?.checkVisibility()");
         assertEquals("li.wei · viewer", text("#me"));
         assertTrue(browser.value("!document.querySelector('[data-what=account]')").asBoolean());
-        browser.look("viewer-refused");
+        browser.look("viewer-tokens");
     }
 }

@@ -12,6 +12,7 @@ import io.understudy.ejb.aaa.nas.NasRequest;
 import io.understudy.ejb.aaa.user.NetworkUser;
 import io.understudy.ejb.aaa.user.RadiusUser;
 import io.understudy.ejb.aaa.user.RadiusUserSheet;
+import io.understudy.ejb.aaa.user.UserFilter;
 import io.understudy.ejb.management.BuiltInService;
 import io.understudy.ejb.management.SortOrder;
 import io.understudy.part.control.ServiceException;
@@ -281,7 +282,7 @@ class RadiusImportTest extends RadiusBeans {
                         + " SELECT 202600010000 + i, 'students' FROM generate_series(1, 2500) i");
         StringWriter csv = new StringWriter();
         try (SheetWriter writer = new SheetWriter(csv)) {
-            users.export(writer);
+            users.export(new UserFilter("", false, false), writer);
         }
         SheetReport report = importUsers(csv.toString(), "");
         assertEquals(List.of(2501, 2501), List.of(report.rows(), report.same()));

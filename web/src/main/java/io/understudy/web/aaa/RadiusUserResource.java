@@ -137,14 +137,28 @@ public class RadiusUserResource {
         return usage.access(names);
     }
 
-    /** Exports all users as CSV. */
+    /** Exports users as CSV. */
     @GET
     @Path("users")
     @Needs(AaaPermissions.CHANGE_USERS)
-    @Operation(summary = "Export all users as CSV, without passwords")
+    @Operation(summary = "Export users as CSV, without passwords; the list's filters apply")
     @Produces("text/csv;charset=UTF-8;qs=0.5")
-    public InputStream export() throws ServiceException {
-        return CsvExport.of(users::export);
+    public InputStream export(
+            @QueryParam("text") String text,
+            @QueryParam("guests") String guests,
+            @QueryParam("unverified") String unverified,
+            @QueryParam("group") String group,
+            @QueryParam("state") String state)
+            throws RefusedException, ServiceException {
+        UserFilter filter =
+                new UserFilter(
+                        orEmpty(text),
+                        Malformed.flag("guests", guests),
+                        Malformed.flag("unverified", unverified),
+                        orEmpty(group),
+                        state(state),
+                        false);
+        return CsvExport.of(writer -> users.export(filter, writer));
     }
 
     /** Gets a user. */

@@ -85,7 +85,7 @@ public record AuditAction(String verb, Phrase object) {
     }
 
     private static String parameter(Matcher path, int number) {
-        return number <= path.groupCount() ? path.group(number) : UNKNOWN;
+        return number <= path.groupCount() ? path.group(number) : "";
     }
 
     /** Returns "Stopped ..." for a success, and "Stop ..." for any other outcome. */

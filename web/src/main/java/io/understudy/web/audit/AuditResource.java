@@ -8,18 +8,23 @@ import io.understudy.text.Phrase;
 import io.understudy.web.node.NodeSource;
 import io.understudy.web.problem.Malformed;
 import io.understudy.web.security.Needs;
+import io.understudy.web.text.Texts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -41,6 +46,7 @@ public class AuditResource {
     private static final Pattern PLACE = Pattern.compile("[0-9T:.Z-]{1,40}/[^/]{1,64}/\\d{1,18}");
 
     @Inject private NodeSource source;
+    @Context private HttpHeaders headers;
 
     /** Returns records, the newest first. */
     @GET
@@ -75,7 +81,40 @@ public class AuditResource {
                 : page;
     }
 
+    /** The members know an action in English only, so other languages are matched here. */
     private AuditLog.Page find(AuditSearch wanted) throws RefusedException {
+        String language = Texts.choose(null, headers.getHeaderString(HttpHeaders.ACCEPT_LANGUAGE));
+        if (language.equals(Texts.FIRST) || wanted.text().chars().allMatch(c -> c < 128)) {
+            return read(wanted);
+        }
+        List<AuditRecord> found = new ArrayList<>();
+        AuditLog.Page page = new AuditLog.Page(List.of(), wanted.after(), List.of());
+        for (int i = 0; i < MOST_PAGES && (i == 0 || !page.next().isEmpty()); i++) {
+            page =
+                    read(
+                            new AuditSearch(
+                                    "",
+                                    wanted.who(),
+                                    wanted.since(),
+                                    wanted.until(),
+                                    page.next(),
+                                    AuditSearch.MOST));
+            for (AuditRecord record : page.records()) {
+                if (wanted.fits(record)
+                        || record.action()
+                                .in(Locale.forLanguageTag(language))
+                                .contains(wanted.text())) {
+                    found.add(record);
+                }
+                if (found.size() == wanted.limit()) {
+                    return new AuditLog.Page(found, record.place(), page.silent());
+                }
+            }
+        }
+        return new AuditLog.Page(found, page.next(), page.silent());
+    }
+
+    private AuditLog.Page read(AuditSearch wanted) throws RefusedException {
         AuditLog.Page page = source.access().audit().search(wanted);
         return new AuditLog.Page(
                 page.records().stream().map(AuditAction::addTo).toList(),

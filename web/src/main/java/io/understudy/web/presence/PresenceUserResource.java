@@ -11,6 +11,7 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.PastImport;
 import io.understudy.part.view.SheetReport;
+import io.understudy.web.audit.AuditNote;
 import io.understudy.web.imports.Imports;
 import io.understudy.web.imports.SheetOptions;
 import io.understudy.web.json.TakesFile;
@@ -94,9 +95,16 @@ public class PresenceUserResource {
     @Operation(
             summary =
                     "Give a user another password, which ends the user's sessions, or another home")
-    public PresenceUser change(@PathParam("name") String name, PresenceUserRequest order)
+    public PresenceUser change(
+            @PathParam("name") String name,
+            PresenceUserRequest order,
+            @Context HttpServletRequest request)
             throws ServiceException {
-        return users.update(name, order);
+        PresenceUser changed = users.update(name, order);
+        if (order.disabled() != null) {
+            AuditNote.change(request, "", "disabled=" + changed.disabled());
+        }
+        return changed;
     }
 
     /** Removes a user. */

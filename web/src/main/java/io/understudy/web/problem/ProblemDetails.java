@@ -6,8 +6,10 @@ import io.understudy.node.face.ErrorCode;
 import io.understudy.text.Phrase;
 import io.understudy.web.text.Texts;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * An error's body: problem details (RFC 9457, section 3) with members of our own.
@@ -21,6 +23,7 @@ import java.util.Locale;
  * @param next the next step, one sentence
  * @param incident names the entry in the node's log; null unless the error was unexpected
  * @param problems what is wrong in a document, field by field; null unless it was a document
+ * @param fields the advice for each wrong field of an object; null unless one was wrong
  * @param translated the words in the language that was asked for; null if that is English
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -34,6 +37,7 @@ public record ProblemDetails(
         String next,
         String incident,
         List<Mistake> problems,
+        Map<String, String> fields,
         Translation translated) {
 
     /** Something wrong in a document; the texts as in {@link Problem}. */
@@ -47,7 +51,12 @@ public record ProblemDetails(
 
     /** The members of an error that are for people, under their own names. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Translation(String title, String detail, String next, List<Mistake> problems) {
+    public record Translation(
+            String title,
+            String detail,
+            String next,
+            List<Mistake> problems,
+            Map<String, String> fields) {
 
         private static Translation of(
                 ErrorCode code, Phrase detail, Phrase next, List<Problem> problems, Locale locale) {
@@ -57,7 +66,8 @@ public record ProblemDetails(
                     next.in(locale),
                     problems == null
                             ? null
-                            : problems.stream().map(p -> Mistake.of(p, locale)).toList());
+                            : problems.stream().map(p -> Mistake.of(p, locale)).toList(),
+                    null);
         }
     }
 
@@ -98,6 +108,7 @@ public record ProblemDetails(
                 english.next(),
                 null,
                 english.problems(),
+                null,
                 language.equals(Texts.FIRST)
                         ? null
                         : Translation.of(
@@ -107,6 +118,48 @@ public record ProblemDetails(
     /** Returns the same error with the number under which the log tells more. */
     public ProblemDetails withIncident(String id) {
         return new ProblemDetails(
-                type, title, status, detail, instance, code, next, id, problems, translated);
+                type,
+                title,
+                status,
+                detail,
+                instance,
+                code,
+                next,
+                id,
+                problems,
+                fields,
+                translated);
+    }
+
+    /** Returns the same error with the advice for its fields, in the language asked for too. */
+    ProblemDetails withFields(Map<String, Phrase> advice, String languages) {
+        Locale locale = Locale.forLanguageTag(Texts.choose(null, languages));
+        return advice.isEmpty()
+                ? this
+                : new ProblemDetails(
+                        type,
+                        title,
+                        status,
+                        detail,
+                        instance,
+                        code,
+                        next,
+                        incident,
+                        problems,
+                        texts(advice, Locale.ENGLISH),
+                        translated == null
+                                ? null
+                                : new Translation(
+                                        translated.title(),
+                                        translated.detail(),
+                                        translated.next(),
+                                        translated.problems(),
+                                        texts(advice, locale)));
+    }
+
+    private static Map<String, String> texts(Map<String, Phrase> phrases, Locale locale) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        phrases.forEach((field, phrase) -> texts.put(field, phrase.in(locale)));
+        return texts;
     }
 }

@@ -5,6 +5,7 @@ import io.understudy.ejb.management.ManagementErrors;
 import io.understudy.node.face.ErrorCode;
 import io.understudy.node.face.InvalidConfigurationException;
 import io.understudy.node.face.RefusedException;
+import io.understudy.part.control.ServiceException;
 import io.understudy.text.Phrase;
 import jakarta.ejb.EJBException;
 import jakarta.ws.rs.WebApplicationException;
@@ -15,6 +16,8 @@ import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -32,14 +35,17 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     @Override
     public Response toResponse(Throwable thrown) {
         Throwable cause = unwrapped(thrown);
-        if (!(cause instanceof RefusedException)) {
-            cause =
-                    ManagementErrors.translate(cause)
-                            .<Throwable>map(ServiceProblems::refusal)
-                            .orElse(cause);
-        }
+        Optional<ServiceException> ofService =
+                cause instanceof RefusedException
+                        ? Optional.empty()
+                        : ManagementErrors.translate(cause);
+        cause = ofService.<Throwable>map(ServiceProblems::refusal).orElse(cause);
         if (cause instanceof RefusedException refused) {
-            return response(details(refused.code(), refused.message(), refused.next(), null));
+            return response(
+                    details(refused.code(), refused.message(), refused.next(), null)
+                            .withFields(
+                                    ofService.map(ServiceProblems::advice).orElse(Map.of()),
+                                    headers.getHeaderString(HttpHeaders.ACCEPT_LANGUAGE)));
         }
         if (cause instanceof InvalidConfigurationException invalid) {
             ErrorCode code = ErrorCode.INVALID_CONFIGURATION;

@@ -5,6 +5,8 @@ import io.understudy.node.face.RefusedException;
 import io.understudy.part.control.ServiceException;
 import io.understudy.part.view.SheetFault;
 import io.understudy.text.Phrase;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Gives the refusals of service beans and daemons their translated texts. */
 public final class ServiceProblems {
@@ -13,6 +15,18 @@ public final class ServiceProblems {
 
     public static RefusedException refusal(ServiceException error) {
         return new RefusedException(ErrorCode.valueOf(error.kind().name()), detail(error));
+    }
+
+    /** Returns what to write in each wrong field. */
+    static Map<String, Phrase> advice(ServiceException error) {
+        Map<String, Phrase> advice = new LinkedHashMap<>();
+        error.faults()
+                .forEach(
+                        fault ->
+                                advice.putIfAbsent(
+                                        fault.field(), Phrase.of("fault." + fault.code())));
+        advice.values().removeIf(phrase -> !phrase.known());
+        return advice;
     }
 
     private static Phrase detail(ServiceException error) {

@@ -10,8 +10,12 @@ import jakarta.persistence.EntityManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reports on {@code radpostauth}, the authentication log that the daemons write. */
 @ApplicationScoped
@@ -20,6 +24,18 @@ public class LoginLogRepository {
     private static final String ACCEPTED = "(reply IS NOT DISTINCT FROM 'Access-Accept')";
     private static final String LAST_DAY =
             "FROM radpostauth WHERE authdate > now() - interval '24 hours'";
+
+    /** Reasons whose summary names a server, group or method. The others may name the user. */
+    private static final Set<String> TOLD_APART =
+            Set.of(
+                    "OTHER",
+                    "OTHER_METHOD",
+                    "EAP_FAILED",
+                    "HOME_REJECTED",
+                    "NO_HOME_SERVER",
+                    "DIRECTORY_METHOD",
+                    "EMPTY_GROUP",
+                    "GROUP_REQUIRED");
 
     private static final String ENTRIES =
             """
@@ -128,15 +144,33 @@ public class LoginLogRepository {
     }
 
     private List<LoginStatistics.Refusals> topRejections(String period) throws ServiceException {
-        return ReportQuery.of("SELECT reason, count(*), count(DISTINCT username) " + period)
-                .append("AND reply = 'Access-Reject' GROUP BY 1 ORDER BY 2 DESC LIMIT 8")
-                .list(
-                        entityManager,
-                        row ->
-                                new LoginStatistics.Refusals(
-                                        LoginReasons.read(row.getString(1), false),
-                                        row.getLong(2),
-                                        row.getLong(3)));
+        List<LoginStatistics.Refusals> texts =
+                ReportQuery.of("SELECT reason, count(*), count(DISTINCT username) " + period)
+                        .append(
+                                "AND reply = 'Access-Reject' GROUP BY 1 ORDER BY 2 DESC LIMIT 10000")
+                        .list(
+                                entityManager,
+                                row ->
+                                        new LoginStatistics.Refusals(
+                                                LoginReasons.read(row.getString(1), false),
+                                                row.getLong(2),
+                                                row.getLong(3)));
+        Map<String, LoginStatistics.Refusals> reasons = new LinkedHashMap<>();
+        for (LoginStatistics.Refusals one : texts) {
+            String code = one.reason().code();
+            reasons.merge(
+                    TOLD_APART.contains(code) ? one.reason().text() : code,
+                    one,
+                    (first, more) ->
+                            new LoginStatistics.Refusals(
+                                    first.reason(),
+                                    first.times() + more.times(),
+                                    first.users() + more.users()));
+        }
+        return reasons.values().stream()
+                .sorted(Comparator.comparingLong(LoginStatistics.Refusals::times).reversed())
+                .limit(8)
+                .toList();
     }
 
     private long number(String sql) throws ServiceException {

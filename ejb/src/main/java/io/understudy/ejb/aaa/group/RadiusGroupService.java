@@ -56,6 +56,9 @@ public class RadiusGroupService {
                         request.places());
         fields.throwIfInvalid();
         UserGroup edited = current.editedTo(current.with(policy));
+        if (Versions.ABSENT.equals(request.version())) {
+            edited = edited.stored();
+        }
         groups.save(edited);
         configuration.refreshDictionary();
         return new Result(new Updated<>(viewOrNull(current), viewOrNull(edited)), list());

@@ -69,6 +69,11 @@ public record UserGroup(
                 : Stream.concat(replies.stream(), Stream.of(FALL_THROUGH)).toList();
     }
 
+    /** Returns this group with a row that has no effect, if it would otherwise not exist. */
+    UserGroup stored() {
+        return exists() ? this : new UserGroup(name, members, checks, List.of(FALL_THROUGH));
+    }
+
     private boolean hasRules() {
         return !checks.isEmpty() || !replies.isEmpty();
     }

@@ -16,7 +16,10 @@ import jakarta.inject.Inject;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.ZoneId;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -26,6 +29,8 @@ import java.util.function.Function;
 @Stateless
 @Manages(BuiltInService.AAA)
 public class RadiusUserService {
+
+    private static final int EXPORT_PAGE = 10_000;
 
     @Inject private RadiusUserRepository users;
     @Inject private UserTokenRepository tokens;
@@ -93,10 +98,27 @@ public class RadiusUserService {
 
     /** Writes all users, without passwords, in the format that an import reads. */
     @ReadOnly
-    public void export(SheetWriter writer) throws ServiceException {
+    public void export(UserFilter filter, SheetWriter writer) throws ServiceException {
         ZoneId zone = configuration.zone();
+        Set<String> wanted = new HashSet<>();
+        List<String> page = List.of("");
+        while (!filter.matchesAll() && !page.isEmpty()) {
+            page =
+                    users.search(
+                                    filter,
+                                    new SortOrder("name", false),
+                                    page.get(page.size() - 1),
+                                    EXPORT_PAGE)
+                            .names();
+            wanted.addAll(page);
+        }
         writer.add(RadiusUserSheet.EXPORT_COLUMNS);
-        users.forEach(user -> writer.add(RadiusUserSheet.exportRow(user, zone)));
+        users.forEach(
+                user -> {
+                    if (filter.matchesAll() || wanted.contains(user.name())) {
+                        writer.add(RadiusUserSheet.exportRow(user, zone));
+                    }
+                });
     }
 
     private Function<StoredUser, NetworkUser> viewer() throws ServiceException {

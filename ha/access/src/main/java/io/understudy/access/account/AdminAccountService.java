@@ -129,7 +129,14 @@ public final class AdminAccountService implements AdminAccounts {
                                         Phrase.of("use-account-name", AccountName.MOST)));
     }
 
-    private static void requireFree(AccountRegistry registry, String name) throws RefusedException {
+    /** Tokens and accounts share one namespace in audit records. */
+    private void requireFree(AccountRegistry registry, String name) throws RefusedException {
+        String key = AccountName.key(name);
+        if (unexpired(registry).stream()
+                .anyMatch(token -> AccountName.key(token.name()).equals(key))) {
+            throw new RefusedException(
+                    ErrorCode.NAME_TAKEN, Phrase.of("there-token-already", name));
+        }
         Optional<LocalAccount> other = registry.account(name);
         if (other.isPresent()) {
             throw new RefusedException(
@@ -172,7 +179,7 @@ public final class AdminAccountService implements AdminAccounts {
     private static LocalAccount changed(
             LocalAccount before, Optional<Role> role, Optional<StoredPassword> password) {
         LocalAccount after = role.filter(r -> r != before.role()).map(before::with).orElse(before);
-        return password.map(after::with).orElse(after);
+        return password.map(after::with).orElse(after.equals(before) ? before.signedOut() : after);
     }
 
     static LocalAccount account(AccountRegistry registry, String name, Optional<Long> version)
@@ -240,14 +247,8 @@ public final class AdminAccountService implements AdminAccounts {
         repository.change(
                 by,
                 registry -> {
-                    // Tokens and accounts share one namespace in audit records.
                     requireFree(registry, name);
                     List<ApiToken> all = new ArrayList<>(unexpired(registry));
-                    String key = AccountName.key(name);
-                    if (all.stream().anyMatch(t -> AccountName.key(t.name()).equals(key))) {
-                        throw new RefusedException(
-                                ErrorCode.NAME_TAKEN, Phrase.of("there-token-already", name));
-                    }
                     if (all.size() >= ApiToken.MOST) {
                         throw new RefusedException(
                                 ErrorCode.REFUSED,

@@ -7,14 +7,17 @@ import io.understudy.core.view.EventView;
 import io.understudy.core.view.ExplanationView.Sentence;
 import io.understudy.core.view.Headline;
 import io.understudy.text.Messages;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A notification rendered in the configured language, with the same texts as the console.
@@ -36,6 +39,8 @@ public record NotificationText(
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss XXX", Locale.ROOT);
+    private static final Pattern ISO_TIME =
+            Pattern.compile("\\b\\d{4}-\\d\\d-\\d\\dT\\d\\d:[\\d:.]+(Z|[+-]\\d\\d:\\d\\d)");
 
     /** Copies the list. */
     public NotificationText {
@@ -59,8 +64,9 @@ public record NotificationText(
         Headline headline = notice.matter().headline();
         String what =
                 headline == null ? event(notice.matter(), words) : sentence(headline.what(), words);
+        what = localTimes(what, context);
         boolean over = notice.kind() == Kind.OVER;
-        String why = headline == null ? "" : sentence(headline.why(), words);
+        String why = headline == null ? "" : localTimes(sentence(headline.why(), words), context);
         String next = headline == null || over ? "" : sentence(headline.next(), words);
         Urgency urgency = DueNotifications.urgency(notice.matter().gravity());
         String mark = words.text("notice." + (over ? "OVER" : urgency.name()));
@@ -77,7 +83,10 @@ public record NotificationText(
             lines.add(
                     words.text(
                             "alarms.effect",
-                            Map.of("effect", sentence(notice.matter().effect(), words))));
+                            Map.of(
+                                    "effect",
+                                    localTimes(
+                                            sentence(notice.matter().effect(), words), context))));
         }
         if (!next.isEmpty()) {
             lines.add(words.text("notice.next", Map.of("next", next)));
@@ -87,6 +96,21 @@ public record NotificationText(
                         "notice.from",
                         Map.of("cluster", context.cluster(), "node", context.node())));
         return new NotificationText(notice, urgency, mark + ": " + what, what, lines, next);
+    }
+
+    /** Not for the next step, whose commands need the time as it is. */
+    private static String localTimes(String text, Context context) {
+        return ISO_TIME.matcher(text)
+                .replaceAll(
+                        found -> {
+                            try {
+                                return TIME.format(
+                                        OffsetDateTime.parse(found.group())
+                                                .atZoneSameInstant(context.zone()));
+                            } catch (DateTimeParseException e) {
+                                return found.group();
+                            }
+                        });
     }
 
     private static String time(Notification notice, Context context) {

@@ -2,6 +2,7 @@ package io.understudy.core.procedure;
 
 import io.understudy.core.service.ClientView;
 import io.understudy.core.state.Gravity;
+import io.understudy.core.view.AlarmView;
 import io.understudy.core.view.ClusterView;
 import io.understudy.core.view.StopPlan;
 import io.understudy.text.Phrase;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The part of the status on which upgrades and rehearsals depend. */
 public record ClusterFacts(List<MemberFacts> members, List<InstanceFacts> instances) {
@@ -25,7 +27,8 @@ public record ClusterFacts(List<MemberFacts> members, List<InstanceFacts> instan
      * @param active null if no node serves it
      * @param movable whether a switchover is possible now
      * @param cold whether a move includes a last copy of its databases
-     * @param gravity of its headline
+     * @param gravity of its headline, unless that is a silenced warning
+     * @param situation the code of its headline
      */
     public record InstanceFacts(
             String name,
@@ -36,6 +39,7 @@ public record ClusterFacts(List<MemberFacts> members, List<InstanceFacts> instan
             boolean inMaintenance,
             boolean cold,
             Gravity gravity,
+            String situation,
             List<ServiceProblem> problems) {
 
         public boolean concerns(String node) {
@@ -68,7 +72,8 @@ public record ClusterFacts(List<MemberFacts> members, List<InstanceFacts> instan
                     .or(
                             () ->
                                     gravity.compareTo(least) >= 0
-                                            ? Optional.of(Phrase.of("procedure.alarm", name))
+                                            ? Optional.of(
+                                                    Phrase.of("procedure.alarm", name, situation))
                                             : Optional.empty());
         }
 
@@ -102,7 +107,7 @@ public record ClusterFacts(List<MemberFacts> members, List<InstanceFacts> instan
                         .toList(),
                 view.groups().stream()
                         .flatMap(group -> group.instances().stream())
-                        .map(ClusterFacts::instance)
+                        .map(one -> instance(one, view))
                         .toList());
     }
 
@@ -114,7 +119,7 @@ public record ClusterFacts(List<MemberFacts> members, List<InstanceFacts> instan
                 answers && (member.voter() || !member.seat()));
     }
 
-    private static InstanceFacts instance(ClusterView.Instance instance) {
+    private static InstanceFacts instance(ClusterView.Instance instance, ClusterView view) {
         List<ServiceProblem> problems = new ArrayList<>();
         for (ClusterView.Service service : instance.services()) {
             ClientView state = ClientView.of(service.condition(), service.problem() != null);
@@ -132,10 +137,22 @@ public record ClusterFacts(List<MemberFacts> members, List<InstanceFacts> instan
                 StopPlan.canMove(instance),
                 instance.hold() != null,
                 instance.cold(),
-                instance.headline() == null
+                instance.headline() == null || isSilenced(instance, view)
                         ? Gravity.GOOD
                         : Gravity.valueOf(instance.headline().gravity()),
+                instance.headline() == null ? "" : instance.headline().situation(),
                 problems);
+    }
+
+    private static boolean isSilenced(ClusterView.Instance instance, ClusterView view) {
+        List<AlarmView> own =
+                Stream.ofNullable(view.alarms())
+                        .flatMap(List::stream)
+                        .filter(alarm -> instance.name().equals(alarm.instance()))
+                        .toList();
+        return instance.headline().gravity().equals(Gravity.WARN.name())
+                && !own.isEmpty()
+                && own.stream().noneMatch(AlarmView::reported);
     }
 
     public Optional<InstanceFacts> instance(String name) {

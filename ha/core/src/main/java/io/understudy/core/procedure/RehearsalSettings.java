@@ -32,7 +32,8 @@ public record RehearsalSettings(RehearsalMode mode, long stayMillis, long maxOut
         String name = instance.name().value();
         ClusterFacts.InstanceFacts facts = cluster.instance(name).orElseThrow();
         List<Phrase> obstacles = new ArrayList<>(cluster.offlineMembers());
-        facts.whyUnhealthy(Gravity.WARN).ifPresent(obstacles::add);
+        facts.whyUnhealthy(mode == RehearsalMode.CHECK ? Gravity.ALARM : Gravity.WARN)
+                .ifPresent(obstacles::add);
         if (mode != RehearsalMode.FAILOVER) {
             return obstacles;
         }

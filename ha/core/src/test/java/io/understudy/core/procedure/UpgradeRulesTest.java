@@ -104,6 +104,7 @@ class UpgradeRulesTest {
                                                     maintenance,
                                                     false,
                                                     Gravity.GOOD,
+                                                    "",
                                                     problems))
                             .toList());
         }
