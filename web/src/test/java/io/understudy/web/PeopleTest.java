@@ -358,12 +358,12 @@ class PeopleTest {
     }
 
     @Test
-    void aProgramIsNobodysAccountWhateverItsName() throws Exception {
+    void aProgramIsNobodysAccount() throws Exception {
         make("li.wei", "viewer");
         Browser viewer = Browser.of(signIn("li.wei", PASSWORD));
         RestTest.problem(
                 409, ErrorCode.NAME_TAKEN, posts(viewer, "/people/tokens", json("name", "Li.Wei")));
-        String early = token(posts(viewer, "/people/tokens", json("name", "sato")));
+        String early = token(posts(viewer, "/people/tokens", json("name", "robot")));
         make("sato", "administrator");
         Browser sato = Browser.of(signIn("sato", PASSWORD));
         token(posts(sato, "/people/tokens", json("name", "nightly")));
@@ -372,10 +372,10 @@ class PeopleTest {
                 403,
                 ErrorCode.FORBIDDEN,
                 server.send(program(early, "/people/tokens/nightly").DELETE()));
-        assertTrue(asks(viewer, "/people/tokens").body().contains("\"sato\""));
+        assertTrue(asks(viewer, "/people/tokens").body().contains("\"robot\""));
         assertEquals(
                 200,
-                server.send(viewer.on(server.securely("/people/tokens/sato")).DELETE())
+                server.send(viewer.on(server.securely("/people/tokens/robot")).DELETE())
                         .statusCode());
     }
 

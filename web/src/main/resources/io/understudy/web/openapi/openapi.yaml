@@ -187,6 +187,12 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/DeviceOrder"
+      parameters:
+      - name: "shortSecret"
+        in: "query"
+        description: "true: accept a secret of fewer than 16 characters"
+        schema:
+          type: "string"
       responses:
         "201":
           description: "Created"
@@ -214,6 +220,11 @@ paths:
         schema:
           type: "integer"
           format: "int64"
+      - name: "shortSecret"
+        in: "query"
+        description: "true: accept a secret of fewer than 16 characters"
+        schema:
+          type: "string"
       requestBody:
         required: true
         content:
@@ -1337,7 +1348,7 @@ paths:
                 format: "binary"
         default:
           $ref: "#/components/responses/Problem"
-      description: "With `Accept: text/csv`, which needs `aaa.users.change`: Export all users as CSV, without passwords."
+      description: "With `Accept: text/csv`, which needs `aaa.users.change`: Export users as CSV, without passwords; the list's filters apply."
     post:
       tags:
       - "aaa"
@@ -14642,6 +14653,12 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/ProblemDetailsMistake"
+        fields:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
         translated:
           anyOf:
           - type: "null"
@@ -14684,6 +14701,12 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/ProblemDetailsMistake"
+        fields:
+          type:
+          - "object"
+          - "null"
+          additionalProperties:
+            type: "string"
     ProductAddress:
       type: "object"
       properties:

@@ -240,11 +240,6 @@ class BackupBenchmarkTest {
     void besideRestic() throws Throwable {
         Path site = Files.createDirectories(directory.resolve("site/.understudy")).getParent();
         SplittableRandom random = new SplittableRandom(1);
-        DirectoryBackup source =
-                new DirectoryBackup(
-                        directory,
-                        new DirectoryConfiguration("site", Duration.ZERO, List.of()),
-                        Clock.systemUTC());
         for (int day = 0; day <= DAYS; day++) {
             byte[] bytes = new byte[day == 0 ? 5_000_000 : 500_000];
             for (int number = day; number < MEGABYTES / 5; number += day == 0 ? 1 : 10) {
@@ -254,27 +249,7 @@ class BackupBenchmarkTest {
                     file.write(bytes);
                 }
             }
-            DurableFile.syncFileSystem(site);
-            double[] before = {megabytes(ours()), megabytes(directory.resolve("restic"))};
-            String label = "directory, " + (day == 0 ? "first backup" : "next backup");
-            double own = seconds(() -> backUp(source::write));
-            add(
-                    label + ": seconds",
-                    "restic",
-                    own,
-                    seconds(() -> restic("backup", site.toString())));
-            add(
-                    label + ": MB",
-                    "restic",
-                    megabytes(ours()) - before[0],
-                    megabytes(directory.resolve("restic")) - before[1]);
-            if (day == DAYS) {
-                add(
-                        label + ": seconds",
-                        "restic --force",
-                        own,
-                        seconds(() -> restic("backup", "--force", site.toString())));
-            }
+            compare("directory, " + (day == 0 ? "first backup" : "next backup"), site);
         }
         Path into = directory.resolve("restored");
         double theirs =
@@ -301,6 +276,51 @@ class BackupBenchmarkTest {
                         .inheritIO()
                         .start()
                         .waitFor());
+    }
+
+    /**
+     * Files of 0.5 to 8 KB, of which every hundredth is rewritten; then ten equal ones of 20 MB.
+     */
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void smallAndEqualFiles() throws Throwable {
+        Path site = Files.createDirectories(directory.resolve("site/.understudy")).getParent();
+        SplittableRandom random = new SplittableRandom(1);
+        for (int step : new int[] {1, 100}) {
+            for (int number = 0; number < 100_000; number += step) {
+                byte[] bytes = new byte[random.nextInt(500, 8000)];
+                random.nextBytes(bytes);
+                Files.write(
+                        Files.createDirectories(site.resolve("d" + number / 100))
+                                .resolve("f" + (step == 1 ? number : number + random.nextInt(100))),
+                        bytes);
+            }
+            compare(step == 1 ? "small files, first backup" : "small files, next backup", site);
+        }
+        byte[] bytes = new byte[20_000_000];
+        random.nextBytes(bytes);
+        for (int number = 0; number < 10; number++) {
+            Files.write(site.resolve("equal" + number), bytes);
+        }
+        compare("ten equal files", site);
+    }
+
+    private void compare(String label, Path site) throws Throwable {
+        DirectoryBackup source =
+                new DirectoryBackup(
+                        directory,
+                        new DirectoryConfiguration("site", Duration.ZERO, List.of()),
+                        Clock.systemUTC());
+        DurableFile.syncFileSystem(site);
+        double[] before = {megabytes(ours()), megabytes(directory.resolve("restic"))};
+        double theirs = seconds(() -> restic("backup", site.toString()));
+        double own = seconds(() -> backUp(source::write));
+        add(label + ": seconds", "restic", own, theirs);
+        add(
+                label + ": MB",
+                "restic",
+                megabytes(ours()) - before[0],
+                megabytes(directory.resolve("restic")) - before[1]);
     }
 
     @BeforeEach
