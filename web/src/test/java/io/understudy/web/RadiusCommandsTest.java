@@ -82,7 +82,7 @@ class RadiusCommandsTest {
 
     @Test
     void aClientIsFoundByItsAddressOrAUniqueName() throws Exception {
-        command.run(2, "one", "radius clients add 127.9.0.1 --name hall --type h3c");
+        command.run(1, "one", "radius clients add 127.9.0.1 --name hall --type h3c");
         command.run(0, "one", "radius clients add 127.9.0.1 --name hall --type h3c --short-secret");
         command.run(0, "sixteen letters.", "radius clients add 127.9.0.10 --name hall");
         assertContains(command.run(1, "", "radius clients remove hall"), "2 clients");

@@ -60,6 +60,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -397,7 +398,12 @@ class OffSiteBackupTest {
                                     .toString()
                                     .contains(pack.getFileName().toString());
                         });
-        assertTrue(beta.backups.status(Locale.ROOT).problems().toString().contains("is damaged"));
+        assertTrue(
+                beta.backups
+                        .status(Locale.ROOT)
+                        .problems()
+                        .toString()
+                        .contains("missing or damaged"));
         assertNull(night(alpha).damagedFile());
         assertTrue(alpha.events.contains("WARNING CLUSTER_BACKUP_DAMAGED"));
         assertNull(alpha.backups.archives().offSite().get(1).damagedFile());
@@ -455,9 +461,15 @@ class OffSiteBackupTest {
         }
     }
 
-    private List<String> localMonths() {
-        return alpha.backups.archives().archives().stream()
-                .map(one -> one.created().substring(5, 7))
+    /** On the node that makes the backups. The other follows when it has listed the target. */
+    private List<String> localMonths() throws IOException {
+        return files(alpha.data, ".backup").stream()
+                .map(
+                        file ->
+                                file.getFileName()
+                                        .toString()
+                                        .replaceFirst(".*-\\d{4}(\\d\\d)\\d\\dT.*", "$1"))
+                .sorted(Comparator.reverseOrder())
                 .toList();
     }
 
