@@ -5,6 +5,7 @@ databases:
 files:
   - path: /etc/mediawiki
   - path: /var/lib/mediawiki/images
+local: [/var/cache/mediawiki]
 compare: [/etc/apache2, /etc/php]
 services:
   - name: web

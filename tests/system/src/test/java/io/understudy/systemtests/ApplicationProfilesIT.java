@@ -147,6 +147,8 @@ class ApplicationProfilesIT extends ApplicationPair {
                         ALPHA,
                         "understudy protect mediawiki --address 10.77.0.100/24 --copy all --yes"),
                 "added to the instance web");
+        // MediaWiki's one MyISAM table would keep an alarm open.
+        run(ALPHA, "mariadb wiki -e 'ALTER TABLE searchindex ENGINE=InnoDB'");
         // As the manual warns, Zabbix exits if it reconnects while MariaDB is still read-only.
         await(ALPHA, "systemctl start zabbix-server && ss -Hltn sport 10051 | grep -q .");
         assertContains(
