@@ -26,6 +26,9 @@ public final class NotificationRules {
     /** Conditions that end within this time are not reported. */
     static final Duration SETTLED = Duration.ofSeconds(10);
 
+    /** After a node's restart, its services become ready one by one within this time. */
+    private static final Duration STARTUP = Duration.ofMinutes(1);
+
     /** An alert is resolved only after this long without a recurrence. */
     static final Duration RESOLVE_DELAY = Duration.ofSeconds(30);
 
@@ -138,6 +141,10 @@ public final class NotificationRules {
             return;
         }
         if (now.isBefore(known.since().plus(SETTLED)) && !ServiceAlerts.isImmediate(alert)) {
+            return;
+        }
+        if (alert.situation().equals("service-not-ready")
+                && now.isBefore((known.wasTold() ? known.last() : known.since()).plus(STARTUP))) {
             return;
         }
         Duration again =

@@ -100,4 +100,14 @@ class ServiceAlertsTest {
         assertEquals(List.of(), look("service-starting", Gravity.ALARM));
         assertEquals(List.of(), look("normal", Gravity.GOOD));
     }
+
+    @Test
+    void servicesThatStartAfterARestartAreReportedOnlyAfterAMinute() {
+        for (int seconds = 0; seconds < 60; seconds += 2) {
+            assertEquals(
+                    List.of(),
+                    look("service-not-ready", Gravity.WARN, "s" + seconds / 8, "starting"));
+        }
+        assertEquals(List.of("BEGAN service-not-ready"), look("service-not-ready", Gravity.WARN));
+    }
 }
