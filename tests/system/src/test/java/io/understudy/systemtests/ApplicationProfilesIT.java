@@ -334,7 +334,7 @@ class ApplicationProfilesIT extends ApplicationPair {
     private void nginxSurvivesAPowerLoss() throws IOException {
         run(
                 ALPHA,
-                "echo Hello >/var/www/html/hello.txt; systemctl enable --now nginx; understudy protect nginx --address 10.77.0.100/24 --yes");
+                "echo Hello >/var/www/html/hello.txt; systemctl enable --now nginx; understudy protect nginx --address 10.77.0.100/24 --database none --yes");
         hosts.server(ALPHA).losePower();
         await(CLIENT, "curl -fsS --max-time 2 http://10.77.0.100/hello.txt | grep Hello");
     }
