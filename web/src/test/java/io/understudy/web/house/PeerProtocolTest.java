@@ -114,6 +114,7 @@ class PeerProtocolTest {
                 Set.of(
                         "call /casting/arm",
                         "call /copies/link",
+                        "call /database-certificate",
                         "call /guard/supersede",
                         "stream /cluster-backup/copy",
                         "stream /cluster-backup/flaws",
