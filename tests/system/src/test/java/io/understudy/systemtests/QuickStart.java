@@ -51,7 +51,11 @@ final class QuickStart implements AutoCloseable {
         typed.add(line);
         if (line.startsWith("radtest ")) {
             // A new user takes effect within a second, which no person types faster than.
-            pair.awaitOutput(host, line, "Received Access-Accept .* from 10.77.0.100:");
+            // The previous release's manual has a shorter secret.
+            pair.awaitOutput(
+                    host,
+                    line.replace("'its secret'", "'its long shared secret'"),
+                    "Received Access-Accept .* from 10.77.0.100:");
         } else if (line.contains(" clients add ")) {
             hosts.type(host, "echo 'its long shared secret' | " + line);
         } else if (line.contains(" users add ")) {
