@@ -101,7 +101,7 @@ final class PrimaryServer implements FuseFile.Device {
 
     /** An address that is down or in use is no reason not to serve. */
     private void listen(InetSocketAddress address) throws IOException {
-        ServerSocket listener = new ServerSocket();
+        ServerSocket listener = new BufferedSocket.Listener();
         try {
             listener.setReuseAddress(true);
             listener.bind(address);

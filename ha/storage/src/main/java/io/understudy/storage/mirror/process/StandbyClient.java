@@ -82,7 +82,7 @@ final class StandbyClient {
             return;
         }
         for (InetSocketAddress address : wanted.get().addresses()) {
-            try (Socket socket = new Socket()) {
+            try (Socket socket = new BufferedSocket()) {
                 socket.connect(address, CONNECT_MILLIS);
                 link = Optional.of(new TlsLink(tls, socket, true, buffers));
                 receive(link.get(), wanted);
