@@ -139,6 +139,7 @@ class ApplicationProfilesIT extends ApplicationPair {
         assertContains(
                 run(ALPHA, "understudy protect cacti --address 10.77.0.100/24 --name web --yes"),
                 "converted to InnoDB",
+                "wiki.searchindex",
                 "is protected");
         // The job runner may be between two runs after the restart of its database.
         run(ALPHA, "systemctl restart mediawiki-jobrunner");
@@ -147,8 +148,6 @@ class ApplicationProfilesIT extends ApplicationPair {
                         ALPHA,
                         "understudy protect mediawiki --address 10.77.0.100/24 --copy all --yes"),
                 "added to the instance web");
-        // MediaWiki's one MyISAM table would keep an alarm open.
-        run(ALPHA, "mariadb wiki -e 'ALTER TABLE searchindex ENGINE=InnoDB'");
         // As the manual warns, Zabbix exits if it reconnects while MariaDB is still read-only.
         await(ALPHA, "systemctl start zabbix-server && ss -Hltn sport 10051 | grep -q .");
         assertContains(

@@ -142,12 +142,13 @@ class FireDrillIT {
     private void backUp(BareHosts hosts) throws IOException {
         assertContains("There is no cluster backup", hosts.type(BETA, "understudy status"));
         hosts.type(ALPHA, "echo '" + PASSPHRASE + "' > passphrase");
-        hosts.type(ALPHA, "understudy db shell radius -c 'CREATE UNLOGGED TABLE cache (id int)'");
+        hosts.type(
+                ALPHA,
+                "understudy db shell radius -c 'CREATE UNLOGGED TABLE cache AS SELECT 4711 AS id'");
         String created = hosts.type(ALPHA, "understudy backup create" + ARCHIVE);
         hosts.type(ALPHA, "understudy db shell radius -c 'DROP TABLE cache'");
         assertContains("licences/licences", created);
-        assertContains("radius.public.cache", created);
-        assertFalse(created.matches("(?s)(.*Not included){2}.*"), created);
+        assertFalse(created.contains("Not included"), created);
         awaitOutput(hosts, BETA, "understudy backup list", "last cluster backup is from");
         carryOff(hosts, ALPHA, "site.backup");
 
@@ -163,14 +164,12 @@ class FireDrillIT {
                         mkdir -m 755 '/var/tmp/copies (old)'
                         understudy backup open%s radius --port 5555 --work-directory '/var/tmp/copies (old)' > opened 2>&1 &
                         until grep -q psql opened; do kill -0 $!; sleep 1; done
-                        eval "$(grep psql opened) -Atc 'SELECT username FROM radcheck'"
+                        eval "$(grep psql opened) -Atc 'SELECT username, cache.id FROM radcheck, cache'"
                         kill $!; wait $! || true
-                        grep 'unlogged.*public.cache' opened
                         rmdir '/var/tmp/copies (old)'
                         """
                                 .formatted(ARCHIVE));
-        assertContains("alice", opened);
-        assertContains("public.cache", opened);
+        assertContains("alice|4711", opened);
         String live = "understudy db shell radius -c 'SELECT username FROM radcheck'";
         assertContains("alice", hosts.type(BETA, live));
     }

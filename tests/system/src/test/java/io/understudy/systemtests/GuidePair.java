@@ -135,7 +135,7 @@ final class GuidePair implements AutoCloseable {
                 instance.path("promotable").asBoolean()
                         && copies.findValuesAsText("role")
                                 .containsAll(List.of("PRIMARY", "STANDBY"))
-                        && copies.valueStream().noneMatch(GuidePair::hasProblem);
+                        && copies.valueStream().noneMatch(copy -> copy.hasNonNull("problem"));
         return Optional.ofNullable(instance.path("active").textValue()).filter(node -> ready);
     }
 
@@ -148,11 +148,6 @@ final class GuidePair implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** The notice about unlogged tables shares the field, and does not affect a takeover. */
-    private static boolean hasProblem(JsonNode copy) {
-        return copy.hasNonNull("problem") && !copy.path("problem").asText().contains("SET LOGGED");
     }
 
     /** Repeats a command until its output matches {@code pattern}. */

@@ -21,8 +21,8 @@ import io.understudy.node.instance.PendingChange;
 import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.UnitGate;
-import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
+import io.understudy.storage.mariadb.MariaDbInspection;
 import io.understudy.storage.mirror.MirrorReplica;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
@@ -82,11 +82,8 @@ final class ProtectionWorkflow {
                         by,
                         null);
         added.forEach(service -> ((ObjectNode) service).put("critical", false));
-        for (String table : planned.memoryTables()) {
-            require(
-                    "ALTER TABLE " + table,
-                    Command.of("mariadb", "--execute=ALTER TABLE " + table + " ENGINE=InnoDB")
-                            .run(COMMAND_LIMIT));
+        for (String tables : planned.conversions()) {
+            require("ALTER TABLE", MariaDbInspection.conversion(tables).run(COMMAND_LIMIT));
         }
         return begin(
                 change,

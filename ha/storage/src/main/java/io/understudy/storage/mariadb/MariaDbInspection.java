@@ -1,6 +1,8 @@
 package io.understudy.storage.mariadb;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
+import io.understudy.core.config.database.DatabaseConfiguration.Protection;
+import io.understudy.os.process.Command;
 import io.understudy.os.process.CommandResult;
 import io.understudy.storage.adoption.AppArmorCheck;
 import io.understudy.storage.adoption.Inspection;
@@ -35,12 +37,31 @@ public final class MariaDbInspection {
                     "innodb_log_group_home_dir",
                     "innodb_undo_directory");
 
-    private static final String TABLES =
+    private static final String WITHOUT_TRANSACTIONS =
+            "engine IN ('MyISAM', 'Aria', 'ARCHIVE', 'MRG_MyISAM')";
+
+    /** A conversion blocks the writes to its table, and would break a MERGE table over it. */
+    public static final String CONVERTIBLE =
+            WITHOUT_TRANSACTIONS
+                    + " AND data_length + index_length <= 100 << 20 AND NOT EXISTS"
+                    + " (SELECT 1 FROM information_schema.tables WHERE engine = 'MRG_MyISAM')";
+
+    private static final String SITES_TABLES =
             """
-            SELECT concat(table_schema, '.', table_name) FROM information_schema.tables t
+            FROM information_schema.tables t
             WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
               AND table_type <> 'VIEW' AND
             """;
+
+    private static final String CONVERSION =
+            """
+            SET lock_wait_timeout = 10//
+            BEGIN NOT ATOMIC FOR one IN (SELECT concat('`', replace(table_schema, '`', '``'),
+                '`.`', replace(table_name, '`', '``'), '`') AS name
+            """
+                    + SITES_TABLES
+                    + " %s) DO EXECUTE IMMEDIATE concat('ALTER TABLE ', one.name, ' ENGINE=InnoDB');"
+                    + " END FOR; END";
 
     private static final String WITHOUT_KEY =
             """
@@ -78,11 +99,31 @@ public final class MariaDbInspection {
         if (found.isSource()) {
             inspection.checkSource(database.port(), "SHOW ALL SLAVES STATUS");
             found.problemWith("adopt.memory-tables", inspection.tables("engine = 'MEMORY'"));
-            found.warningWith(
-                    "heard.check-not-innodb",
-                    inspection.tables("engine NOT IN ('InnoDB', 'MEMORY')"));
+            inspection.checkEngines(database.protection() == Protection.SYNCHRONOUS);
             found.warningWith("heard.check-ignore-read-only", inspection.query(IGNORE_READ_ONLY));
         }
+    }
+
+    private void checkEngines(boolean synchronous) throws IOException, InterruptedException {
+        List<String> others = new ArrayList<>(tables("engine NOT IN ('InnoDB', 'MEMORY')"));
+        if (synchronous) {
+            List<String> small = tables(CONVERTIBLE);
+            List<String> rest = new ArrayList<>(tables(WITHOUT_TRANSACTIONS));
+            others.removeAll(rest);
+            rest.removeAll(small);
+            found.problemWith("adopt.myisam-tables", small);
+            found.problemWith("adopt.not-innodb", rest);
+        }
+        found.warningWith("heard.check-not-innodb", others);
+    }
+
+    /** Returns the client's command that converts the tables that meet a condition to InnoDB. */
+    public static Command conversion(String condition) {
+        return Command.of(
+                "mariadb",
+                "--default-character-set=utf8mb4",
+                "--delimiter=//",
+                "--execute=" + CONVERSION.formatted(condition));
     }
 
     private void checkPrograms() throws IOException, InterruptedException {
@@ -168,7 +209,8 @@ public final class MariaDbInspection {
 
     /** Returns the site's tables that meet a condition. */
     public List<String> tables(String condition) throws IOException, InterruptedException {
-        return query(TABLES + " " + condition);
+        return query(
+                "SELECT concat(table_schema, '.', table_name) " + SITES_TABLES + " " + condition);
     }
 
     /** Connects as this node's user through the socket, with ~/.my.cnf if there is one. */

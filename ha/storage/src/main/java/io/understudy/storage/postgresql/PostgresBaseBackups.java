@@ -36,6 +36,7 @@ record PostgresBaseBackups(
         PostgresBinaries binaries,
         PostgresServer server,
         Sessions own,
+        UnloggedTables unlogged,
         Optional<PostgresAdoption> adoption,
         BooleanSupplier primary)
         implements BundledBackups {
@@ -78,7 +79,7 @@ record PostgresBaseBackups(
     @Override
     public List<String> uncopiedTables() throws DatabaseException {
         try {
-            return UnloggedTables.find(own);
+            return unlogged.convert();
         } catch (SQLException e) {
             throw new DatabaseException("storage.no-answer", place, e);
         }

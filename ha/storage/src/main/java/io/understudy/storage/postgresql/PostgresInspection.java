@@ -1,6 +1,7 @@
 package io.understudy.storage.postgresql;
 
 import io.understudy.core.config.database.DatabaseConfiguration;
+import io.understudy.core.config.database.DatabaseConfiguration.Protection;
 import io.understudy.os.files.DurableFile;
 import io.understudy.os.process.CommandResult;
 import io.understudy.storage.adoption.ConfigurationFiles;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks a site's PostgreSQL before its adoption, with the site's own psql. */
 public final class PostgresInspection {
@@ -39,9 +41,10 @@ public final class PostgresInspection {
     private static final String IN_EACH_DATABASE =
             """
             SELECT 'e' || extname FROM pg_extension UNION ALL
-            SELECT 'u' || current_database() || '.' || oid::regclass FROM pg_class
-            WHERE relpersistence = 'u' AND relkind = 'r'
-            """;
+            SELECT CASE WHEN %s THEN 'u' ELSE 'l' END || current_database() || '.' || oid::regclass
+            FROM pg_class c WHERE relpersistence = 'u' AND relkind = 'r'
+            """
+                    .formatted(UnloggedTables.CONVERTIBLE);
 
     /** Understudy's pg_hba.conf is in another directory, so relative names would not be found. */
     private static final Pattern RELATIVE_FILE =
@@ -49,18 +52,20 @@ public final class PostgresInspection {
 
     private final Inspection found;
     private final int port;
+    private final boolean synchronous;
     private final SiteConfiguration site;
 
-    private PostgresInspection(Inspection found, int port) {
+    private PostgresInspection(Inspection found, DatabaseConfiguration database) {
         this.found = found;
-        this.port = port;
+        this.port = database.port();
+        this.synchronous = database.protection() == Protection.SYNCHRONOUS;
         this.site = new SiteConfiguration(found.layout());
     }
 
     /** Makes the checks; see {@link ServerKind}. */
     public static void run(Inspection found, DatabaseConfiguration database)
             throws IOException, InterruptedException {
-        PostgresInspection inspection = new PostgresInspection(found, database.port());
+        PostgresInspection inspection = new PostgresInspection(found, database);
         inspection.checkPrograms();
         if (found.isSource()) {
             inspection.checkFiles();
@@ -186,7 +191,14 @@ public final class PostgresInspection {
             rows.addAll(query(name, IN_EACH_DATABASE));
         }
         found.extensions(tagged(rows, "e"));
-        found.warningWith("heard.check-unlogged", tagged(rows, "u"));
+        if (synchronous) {
+            found.warningWith("heard.check-made-logged", tagged(rows, "u"));
+            found.problemWith("adopt.unlogged-tables", tagged(rows, "l"));
+        } else {
+            found.warningWith(
+                    "heard.check-unlogged",
+                    Stream.concat(tagged(rows, "u").stream(), tagged(rows, "l").stream()).toList());
+        }
     }
 
     private static List<String> tagged(List<String> rows, String tag) {

@@ -176,12 +176,21 @@ public final class PostgresReplica implements DatabaseReplica {
         this.standbyCommand =
                 new StandbyCommand(this, gate, place, directory, settings, server, own, source);
         this.seeding = new Seeding(place, directory, own, adoption);
+        UnloggedTables unlogged = new UnloggedTables(place, own, events);
         this.backups =
                 new PostgresBaseBackups(
-                        place, directory, binaries, server, own, adoption, this::isRunningPrimary);
+                        place,
+                        directory,
+                        binaries,
+                        server,
+                        own,
+                        unlogged,
+                        adoption,
+                        this::isRunningPrimary);
         this.standbyCheck = new StandbyCheck(place, own, workers, nanos);
         this.history = new PostgresHistory(directory, new ConfirmedPosition(place, workers, nanos));
-        this.upkeep = new Upkeep(place, settings, server, own, gate, events, workers, nanos);
+        this.upkeep =
+                new Upkeep(place, settings, server, own, gate, unlogged, events, workers, nanos);
     }
 
     private void cutCopying() {
@@ -449,6 +458,7 @@ public final class PostgresReplica implements DatabaseReplica {
             throws DatabaseException, InterruptedException {
         gate.requireCurrent(epoch);
         if (isRunningPrimary()) {
+            upkeep.beforeStop();
             orderlyStop.prepare(limit);
         }
     }

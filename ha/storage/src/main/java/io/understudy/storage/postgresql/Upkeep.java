@@ -57,6 +57,7 @@ final class Upkeep {
     private final LocalDifference difference;
     private final LoweredCommits commits;
     private final TextIndexes indexes;
+    private final UnloggedTables tables;
     private volatile long dueAt;
     private volatile long compareAt;
     private volatile Optional<Phrase> differs = Optional.empty();
@@ -74,6 +75,7 @@ final class Upkeep {
             PostgresServer server,
             Sessions own,
             CommandGate gate,
+            UnloggedTables tables,
             DatabaseEvents events,
             Executor workers,
             LongSupplier nanos) {
@@ -84,6 +86,7 @@ final class Upkeep {
         this.gate = gate;
         this.workers = workers;
         this.nanos = nanos;
+        this.tables = tables;
         this.commits = new LoweredCommits(place, own, events);
         this.indexes = new TextIndexes(place, server, own, events, nanos);
         this.difference = new LocalDifference(place, own);
@@ -148,6 +151,19 @@ final class Upkeep {
         }
     }
 
+    /** Converts the unlogged tables that a move would empty. */
+    void beforeStop() {
+        try {
+            unlogged = tables.convert();
+        } catch (SQLException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0}: its unlogged tables could not be listed ({1})",
+                    place,
+                    e.getMessage());
+        }
+    }
+
     private void correct() throws SQLException {
         if (place.isAdopted()) {
             indexes.check();
@@ -184,7 +200,7 @@ final class Upkeep {
             if (upstream.isEmpty() && place.isAdopted()) {
                 warning = own.run(ANSWER, connection -> AdoptedWarnings.find(place, connection));
             }
-            unlogged = primary ? UnloggedTables.find(own) : List.of();
+            unlogged = primary ? tables.convert() : List.of();
         } catch (SQLException away) {
             LOG.log(
                     System.Logger.Level.DEBUG,

@@ -18,7 +18,10 @@ public interface BaseBackups {
      */
     void copy(OutputStream out) throws DatabaseException, InterruptedException;
 
-    /** Returns the tables of this running primary whose rows a backup lacks. */
+    /**
+     * Returns the tables of this running primary whose rows a backup lacks, after converting those
+     * that it can.
+     */
     default List<String> uncopiedTables() throws DatabaseException {
         return List.of();
     }

@@ -109,7 +109,8 @@ class AdoptedPostgresTest extends AdoptionContract {
                         .matches(".*listen_addresses; run ALTER SYSTEM RESET.*replicated: fast;.*"),
                 found::toString);
         assertTrue(
-                text(found.warnings()).matches(".*synchronous_commit: app.*app.public.cache.*"),
+                text(found.warnings())
+                        .matches(".*synchronous protection: app.*made logged.*app.public.cache.*"),
                 found::toString);
         assertEquals(List.of("plpgsql"), found.extensions());
     }
@@ -260,8 +261,29 @@ class AdoptedPostgresTest extends AdoptionContract {
             assertEquals(List.of("on"), alpha.sql("SHOW synchronous_commit"));
         }
         awaitUnprotected("");
-        alpha.sql("CREATE UNLOGGED TABLE cache (id int)");
-        awaitUnprotected(".*app.public.cache.*");
+    }
+
+    @Test
+    void anUnloggedTableIsNamedWhileItIsInUseAndThenReachesTheStandby() throws Exception {
+        pair.pair();
+        try (Connection open = alpha.connect()) {
+            Sql.execute(open, "CREATE UNLOGGED TABLE cache AS SELECT 7 AS id");
+            open.setAutoCommit(false);
+            Sql.execute(open, "LOCK cache IN ACCESS SHARE MODE");
+            awaitUnprotected(".*app.public.cache.*");
+        }
+        awaitUnprotected("");
+        alpha.sql("INSERT INTO cache VALUES (8)");
+        Wait.until(
+                "the rows",
+                EnginePair.LIMIT,
+                () ->
+                        beta.sql(
+                                                        "SELECT 1 FROM pg_class WHERE relname = 'cache' AND relpersistence = 'p'")
+                                                .size()
+                                        == 1
+                                && beta.sql("SELECT id FROM cache ORDER BY 1")
+                                        .equals(List.of("7", "8")));
     }
 
     private void awaitUnprotected(String pattern) throws Exception {

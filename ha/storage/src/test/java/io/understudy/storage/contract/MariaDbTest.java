@@ -154,13 +154,13 @@ class MariaDbTest extends AdoptionContract {
 
         ServerSurvey found = survey(alpha);
 
-        assertEquals(2, found.problems().size(), found::toString);
+        assertEquals(3, found.problems().size(), found::toString);
         assertTrue(
-                text(found.problems()).matches(".*binlog_ignore_db;.*restart: app.sessions;.*"),
+                text(found.problems())
+                        .matches(
+                                ".*binlog_ignore_db;.*restart: app.sessions;.*transactions: app.logs;.*"),
                 found::toString);
-        assertTrue(
-                text(found.warnings()).matches(".*engine: app.logs.*'cacti'@'localhost'.*"),
-                found::toString);
+        assertTrue(text(found.warnings()).contains("'cacti'@'localhost'"), found::toString);
     }
 
     @Test

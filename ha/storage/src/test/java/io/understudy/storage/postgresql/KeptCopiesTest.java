@@ -10,7 +10,6 @@ import io.understudy.host.Wait;
 import io.understudy.storage.replica.BundledBackups;
 import io.understudy.storage.replica.DatabaseException;
 import io.understudy.testsupport.FreePorts;
-import io.understudy.text.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -85,29 +84,28 @@ class KeptCopiesTest {
     }
 
     @Test
-    void unloggedTablesAreNamedForCopiesAndInTheStatus() throws Exception {
+    void unloggedTablesAreConvertedForABackupOrAMoveUnlessTheyAreLarge() throws Exception {
         directory.toFile().setExecutable(true, false);
         try (DatabasePair pair = new DatabasePair(directory, SharedBinaries.get(), PORT)) {
             DatabasePair.Side alpha = pair.alpha;
             alpha.engine.primary(new Epoch(2), ReplicationMode.ASYNCHRONOUS, true, LIMIT);
             alpha.execute(
-                    "CREATE TABLE t (id serial); CREATE UNLOGGED TABLE \"U u\" (id serial);"
-                            + " CREATE UNLOGGED SEQUENCE s");
-            String schema = alpha.ask("SELECT current_database() || '.public.'");
+                    """
+                    CREATE UNLOGGED TABLE a (parent int); CREATE UNLOGGED SEQUENCE s;
+                    CREATE UNLOGGED TABLE "U ""u" (id serial PRIMARY KEY);
+                    ALTER TABLE a ADD FOREIGN KEY (parent) REFERENCES "U ""u";
+                    CREATE UNLOGGED TABLE large AS SELECT repeat('x', 1000) FROM generate_series(1, 100000)
+                    """);
+            String unlogged =
+                    "SELECT string_agg(relname, ' ') FROM pg_class WHERE relpersistence = 'u' AND relkind IN ('r', 'S')";
             assertEquals(
-                    List.of(schema + "\"U u\"", schema + "s"),
-                    ((BundledBackups) alpha.engine.backups())
-                            .uncopiedTables().stream().sorted().toList());
-            Wait.until(
-                    "the notice",
-                    LIMIT.plusMinutes(1),
-                    () ->
-                            alpha.engine
-                                    .observe()
-                                    .notice()
-                                    .orElse(Phrase.plain(""))
-                                    .toString()
-                                    .contains("U u"));
+                    List.of(alpha.ask("SELECT current_database() || '.public.large'")),
+                    alpha.engine.backups().uncopiedTables());
+            assertEquals("large", alpha.ask(unlogged));
+
+            alpha.execute("CREATE UNLOGGED TABLE late (id int)");
+            alpha.engine.prepareStop(new Epoch(2), LIMIT);
+            assertEquals("large", alpha.ask(unlogged));
         }
     }
 }
