@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -73,6 +74,11 @@ class BackupPropertyTest {
         KILL,
         ARCHIVE_LOST,
         PACK_LOST,
+        PACK_CUT_SHORT,
+        UPLOAD_CUT_SHORT,
+        CHANGED_WITH_SAME_SIZE_AND_TIME,
+        RENAMED_AND_DELETED,
+        SHRUNK_AND_BACKDATED,
         BIT_FLIPPED,
         CHECKSUM_FILES_LOST,
         TARGET_EMPTIED,
@@ -186,6 +192,11 @@ class BackupPropertyTest {
         assertEquals(null, alpha.backups.create(null, false, "ann").error(), done::toString);
     }
 
+    private void backUpAndRestore() throws Exception {
+        backUpByHand();
+        assertEquals(checksums(site), restore(), done::toString);
+    }
+
     private List<Path> files(String ending) throws IOException {
         try (Stream<Path> all = Files.walk(vault)) {
             return all.filter(file -> file.toString().endsWith(ending) && !foreign.contains(file))
@@ -212,8 +223,7 @@ class BackupPropertyTest {
             }
             case CLOCK_AHEAD, CLOCK_BEHIND -> {
                 shared.clockBack = Duration.ofDays(step == Step.CLOCK_AHEAD ? -365 : 365);
-                backUpByHand();
-                assertEquals(checksums(site), restore(), done::toString);
+                backUpAndRestore();
                 shared.clockBack = Duration.ZERO;
                 night(alpha);
             }
@@ -234,6 +244,36 @@ class BackupPropertyTest {
                         Files.delete(pack);
                     }
                 }
+            }
+            case PACK_CUT_SHORT -> {
+                for (Path pack : files(".pack")) {
+                    byte[] bytes = Files.readAllBytes(pack);
+                    Files.write(pack, Arrays.copyOf(bytes, random.nextInt(2) * bytes.length / 2));
+                }
+            }
+            case UPLOAD_CUT_SHORT -> {
+                backUpByHand();
+                String newest = "vault/" + target.index().newest().get(0);
+                shell("truncate -s -100 %1$s; rm %1$s.sha256".formatted(newest));
+            }
+            case CHANGED_WITH_SAME_SIZE_AND_TIME -> {
+                shell(
+                        "touch -r site/large time; echo %d | dd of=site/large conv=notrunc; touch -r time site/large"
+                                .formatted(random.nextLong()));
+                backUpAndRestore();
+            }
+            case RENAMED_AND_DELETED -> {
+                write("moved");
+                write("deleted");
+                night(alpha);
+                shell("mv site/moved site/renamed; rm site/deleted");
+                backUpAndRestore();
+            }
+            case SHRUNK_AND_BACKDATED -> {
+                write("shrunk");
+                night(alpha);
+                shell("truncate -s 900 site/shrunk; touch -d 2001-01-01 site/shrunk site/large");
+                backUpAndRestore();
             }
             case BIT_FLIPPED -> {
                 for (Path pack : files(".pack")) {

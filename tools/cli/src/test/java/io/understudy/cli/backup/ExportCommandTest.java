@@ -10,6 +10,9 @@ import io.understudy.backup.archive.BackupManifest;
 import io.understudy.backup.archive.Passphrase;
 import io.understudy.backup.archive.Store;
 import io.understudy.backup.repository.ArchiveName;
+import io.understudy.backup.repository.LogPiece;
+import io.understudy.backup.repository.Repository;
+import io.understudy.cli.Main;
 import io.understudy.cli.Terminal;
 import io.understudy.cluster.configuration.ConfigurationVersion;
 import io.understudy.cluster.configuration.Document;
@@ -18,6 +21,9 @@ import io.understudy.cluster.witness.ProductVersion;
 import io.understudy.core.config.files.DirectoryConfiguration;
 import io.understudy.core.database.PostgresRelease;
 import io.understudy.core.node.NodeName;
+import io.understudy.host.process.JavaRuntime;
+import io.understudy.os.process.Command;
+import io.understudy.os.process.CommandResult;
 import io.understudy.storage.directory.DirectoryBackup;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,8 +35,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports one file from a directory of two nightly archives. */
@@ -136,5 +146,52 @@ class ExportCommandTest {
         assertEquals(1, export("2026-03-01 09:41+08:00"));
         assertTrue(terminal.err().contains("no archive from before"), terminal.err());
         assertFalse(Files.exists(output));
+    }
+
+    /** In a JVM with the heap that the launcher gives to the backup commands. */
+    @Test
+    @Tag("slow")
+    @Tag("release")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void aTargetWithTheLargestNumberOfFilesIsRestored() throws IOException {
+        Instant time = Instant.parse("2026-03-03T02:30:00Z");
+        String id = LogPiece.newId();
+        for (int files = 2; files < Repository.MAX_FILES; files++) {
+            LogPiece piece =
+                    new LogPiece(
+                            "campus-1a2b-",
+                            new Store("shop", "shop"),
+                            time.minusSeconds(60L * files),
+                            1,
+                            id,
+                            LogPiece.newId(),
+                            Optional.empty(),
+                            0);
+            Path file = archives.resolve(piece.name());
+            Files.createDirectories(file.getParent());
+            Files.createFile(file);
+            id = piece.previous();
+        }
+        Path remotes =
+                Files.writeString(directory.resolve("rclone.conf"), "[vault]\ntype = local\n");
+
+        CommandResult result =
+                Command.of(
+                                JavaRuntime.executable().toString(),
+                                "-Xmx512m",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Main.class.getName(),
+                                "backup",
+                                "export",
+                                "vault:" + archives,
+                                site.resolve("settings.ini").toString(),
+                                "--rclone-config=" + remotes,
+                                "--output=" + output,
+                                "--passphrase-file=" + directory.resolve("passphrase"))
+                        .run(Duration.ofMinutes(10));
+
+        assertTrue(result.succeeded(), result::output);
+        assertEquals("Tuesday", Files.readString(output));
     }
 }
