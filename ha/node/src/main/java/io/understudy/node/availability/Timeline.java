@@ -167,13 +167,18 @@ final class Timeline {
         List<Segment> parts = new ArrayList<>();
         for (Segment segment : segments.values()) {
             if (!isUp(segment.source())) {
-                parts.add(segment);
-                Segment next = segments.get(segment.to());
-                if (next == null || isUp(next.source())) {
+                // The two nodes, and an instance and its services, see one move at different times.
+                if (!parts.isEmpty()
+                        && segment.from() - parts.get(parts.size() - 1).to()
+                                > 2 * OBSERVATION_SKEW_MILLIS) {
                     outages.add(outage(parts, now, services));
                     parts.clear();
                 }
+                parts.add(segment);
             }
+        }
+        if (!parts.isEmpty()) {
+            outages.add(outage(parts, now, services));
         }
         return outages;
     }
@@ -191,7 +196,7 @@ final class Timeline {
                 instance,
                 Instant.ofEpochMilli(from).toString(),
                 to >= now ? null : Instant.ofEpochMilli(to).toString(),
-                to - from,
+                parts.stream().mapToLong(part -> part.to() - part.from()).sum(),
                 cause,
                 move.map(HistoryEntry::subject).orElse(null),
                 move.map(HistoryEntry::detail).orElse(null),
