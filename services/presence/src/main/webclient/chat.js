@@ -1,6 +1,8 @@
 // Configures Converse for this domain, and keeps outgoing messages through a failover. Converse itself
 // discards them while it is disconnected, and when another server cannot resume its stream.
 
+import { TEXTS } from "./texts.js";
+
 const { converse } = /** @type {any} */ (window);
 const { domain } = document.body.dataset;
 const LOCALES = ["en", "ja", "ko", "zh_CN", "zh_TW"];
@@ -70,6 +72,23 @@ function keepMessages(client) {
   addEventListener("beforeunload", (event) => waiting.length > 0 && event.preventDefault());
 }
 
+/**
+ * Converse calls every refused login a wrong password.
+ * @param {any} client Converse's object for plugins
+ */
+function explainDisabledAccount(client) {
+  let disabled = false;
+  client.api.listen.on("connectionInitialized", () => {
+    client.api.connection.get().xmlInput = (/** @type {Element} */ element) => {
+      if (element.localName === "failure" || element.localName === "success") {
+        disabled = element.querySelector("account-disabled") !== null;
+      }
+    };
+    const feedback = client.state.connfeedback;
+    feedback.on("change:message", () => disabled && feedback.get("message") && feedback.set({ message: TEXTS.disabled[document.documentElement.lang] }));
+  });
+}
+
 // Converse does not apply SASLprep (RFC 4013) to the password.
 addEventListener("submit", () => {
   for (const input of /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll("#converse-login [type=password]"))) {
@@ -83,7 +102,10 @@ document.documentElement.lang = LOCALES.includes(locale) ? locale.replace("_", "
 
 converse.plugins.add("understudy", {
   /** @this {any} */
-  initialize() { keepMessages(this._converse); },
+  initialize() {
+    keepMessages(this._converse);
+    explainDisabledAccount(this._converse);
+  },
 });
 converse.initialize({
   whitelisted_plugins: ["understudy"],

@@ -87,11 +87,17 @@ public final class WebChat implements AutoCloseable {
         String input = "document.querySelector('" + selector + ":enabled')";
         browser.until(input);
         browser.value(input + ".focus()");
+        browser.value(input + ".select()");
         browser.type(text);
     }
 
     @Override
     public void close() {
         browser.close();
+    }
+
+    public void awaitRefusal(String text) {
+        browser.until(
+                "document.querySelector('#converse-login')?.innerText.includes('" + text + "')");
     }
 }

@@ -83,7 +83,10 @@ class ChatIT {
         assumeTrue(Browser.program().isPresent(), "this host has no Chromium");
         lab.asClient(
                 () -> {
-                    enable(lab, "presence.default-contact-group=Everyone\n", List.of("ann", "bob"));
+                    enable(
+                            lab,
+                            "presence.default-contact-group=Everyone\n",
+                            List.of("ann", "bob", "cy"));
                     try (WebChat ann =
                                     new WebChat(
                                             profiles.resolve("a"),
@@ -125,8 +128,23 @@ class ChatIT {
         }
         ann.savePictures();
         ann.logOut();
-        ann.logIn("bob");
-        ann.open("ann");
+        assertEquals(
+                200,
+                lab.cluster()
+                        .node(Layout.BETA)
+                        .part("PUT", "presence/users/ann", "{\"disabled\":true}")
+                        .status());
+        ann.logIn("ann");
+        ann.awaitRefusal("is disabled");
+        ann.logIn("cy");
+        ann.open("bob");
+        ann.send("from cy");
+        Await.until(
+                "cy's message is shown",
+                LIMIT,
+                () -> ann.texts().toString(),
+                () -> ann.texts().contains("from cy"));
+        assertEquals(List.of("from cy"), ann.texts());
     }
 
     private static void converse(Lab lab, ChatSite site) throws Exception {
