@@ -11,10 +11,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.understudy.systemtests.lab.Wires;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -52,6 +55,7 @@ class RollingUpgradeIT {
     void noLoginFailsAndNoRowIsLostInAnUpgrade() throws Exception {
         site = UpgradeSite.install();
         oldBuild = site.installedBuild(ALPHA);
+        assertEquals(Set.of(WideAccess.values()), WideAccess.open(site));
         RadiusLogins logins = RadiusLogins.start(site.pair());
 
         follow(
@@ -59,6 +63,7 @@ class RollingUpgradeIT {
                 (host, lines) -> {
                     if (lines.contains("upgrade plan")) {
                         assertAGatewayWithoutTokensIsRefused();
+                        assertAClientWithoutTlsIsNamed();
                     }
                     typeOnReadyPair(host, lines);
                 });
@@ -70,6 +75,7 @@ class RollingUpgradeIT {
         site.pair().awaitOutput(ALPHA, "understudy status", "Failover is automatic");
         String groups = site.type(ALPHA, "understudy config show");
         assertTrue(groups.contains("lease: \"3s\""), groups);
+        assertEquals(Set.of(), WideAccess.open(site));
         site.assertNothingLost(logins, "an upgrade from " + ReleasedBuild.VERSION);
     }
 
@@ -80,6 +86,15 @@ class RollingUpgradeIT {
         site.hosts().lab().run(Wires.GATEWAY, "sysctl", "net.ipv6.icmp.echo_ignore_all=0");
         assertTrue(refusal.contains("does not answer pings from the token"), refusal);
         assertTrue(refusal.contains("cluster.casting-vote=operator"), refusal);
+    }
+
+    private static void assertAClientWithoutTlsIsNamed() {
+        try (Connection client = WideAccess.connectInClearText(site)) {
+            String refusal = site.type(ALPHA, "understudy cluster upgrade plan", 1);
+            assertTrue(client.isValid(5) && refusal.contains("radius: 10.77.0."), refusal);
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /** Continues the first test, or begins with it if that runs in another JVM. */
