@@ -84,7 +84,7 @@ openListing({
     add: () => openDevice(null),
     change: (id) => openDevice(byId(id)),
     remove: (id) => confirmAction(t("aaa.remove-title", byId(id)), "aaa.remove-device-why", "aaa.remove", () => remove({ id })),
-    export: () => attempt(() => save("aaa/devices", "devices.csv")),
+    export: () => attempt(() => save(query("aaa/devices", clients.filter()), "devices.csv")),
     "device-group": (name) => attempt(() => editDeviceGroup(model.groups.find((one) => one.name === name) ?? null)),
     "remove-group": (name) => confirmAction(t("aaa.remove-title", { name }), "policy.remove-why", "aaa.remove",
       () => send("DELETE", query("aaa/device-group", { name }))),

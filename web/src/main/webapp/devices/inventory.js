@@ -2,7 +2,7 @@
 // knows both servers.
 
 import { h } from "../page/dom.js";
-import { inPath, save, send } from "../page/form.js";
+import { inPath, query, save, send } from "../page/form.js";
 import { list } from "../page/list.js";
 import { attempt, button, confirmAction, link, openListing, reload } from "../page/listing.js";
 import { may } from "../page/me.js";
@@ -86,6 +86,6 @@ openListing({
     add: () => openDevice(null),
     group: (name) => attempt(() => editGroup(catalogue.groups.find((one) => one.name === name))),
     drop: (name) => confirmAction(t("devices.remove-title", { name }), "devices.remove-group-why", "devices.remove", () => send("DELETE", `devices/groups/${inPath(name)}`)),
-    export: () => attempt(() => save("devices", "devices.csv")),
+    export: () => attempt(() => save(query("devices", rows.filter()), "devices.csv")),
   },
 });

@@ -84,7 +84,8 @@ export const accountName = () => shown?.account.name;
 export function accountContents() {
   const local = !shown.account.site;
   return [
-    objectBar("accounts.html", "licences.all-accounts", may("licences.change") && local && button("licences.change", "edit")),
+    objectBar("accounts.html", "licences.all-accounts", may("licences.change") && local
+      && [button("licences.change", "edit"), shown.issues && button("licences.remove", "delete")]),
     tabs(["use", "licences.use", use()], ["entitlements", "licences.entitlements", entitlements()], local && ["tokens", "licences.tokens", tokens()],
       ["roles", "people.title", people()]),
   ];
@@ -101,9 +102,17 @@ export function accountClicks(again) {
     await again();
   });
   return {
-    edit: () => asks("licences.change", [field("ask-note", "licences.note", { value: shown.account.note, maxlength: 160 }),
+    delete: () => form(t("licences.remove-title", { name: shown.account.name }), [h("p", {}, t("licences.delete-account-why"))], t("licences.remove"), async () => {
+      await send("DELETE", path());
+      location.href = "accounts.html";
+    }),
+    edit: () => asks("licences.change", [
+      field("ask-name", "licences.name", { required: true, value: shown.account.name, readonly: !shown.issues, maxlength: 80 }),
+      field("ask-note", "licences.note", { value: shown.account.note, maxlength: 160 }),
       h("label", { class: "check" }, h("input", { id: "ask-closed", type: "checkbox", checked: shown.account.closed }), t("licences.close"))],
-    "licences.save", () => send("PUT", path(), { note: $("ask-note").value, closed: $("ask-closed").checked, version: shown.account.version }), "ask-note"),
+    "licences.save", () => send("PUT", path(), {
+      name: $("ask-name").value, note: $("ask-note").value, closed: $("ask-closed").checked, version: shown.account.version,
+    }), "ask-note"),
     entitle: (name) => asks(name ? "licences.change" : "licences.add-entitlement", entitlementFields(entitlement(name)),
       "licences.save", () => send("POST", path("/entitlements"), {
         name: $("ask-name").value, product: $("ask-product").value, count: Number($("ask-count").value), begins: $("ask-begins").value,

@@ -50,10 +50,17 @@ export class PagedRows {
   criteria() {
     const sort = parameter("sort");
     return {
-      ...Object.fromEntries(this.filters.map((name) => [name, parameter(name)])),
-      text: parameter(this.text),
+      ...this.filter(),
       sort: Object.values(this.columns).includes(sort.replace(/^-/, "")) ? sort : this.defaultOrder,
     };
+  }
+
+  /**
+   * Returns the criteria without the order.
+   * @returns {Record<string, string>}
+   */
+  filter() {
+    return { ...Object.fromEntries(this.filters.map((name) => [name, parameter(name)])), text: parameter(this.text) };
   }
 
   #isCurrent() {

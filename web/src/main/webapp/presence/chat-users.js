@@ -1,7 +1,7 @@
 // The users of the presence servers, each with a home.
 
 import { h } from "../page/dom.js";
-import { $, field, form, save, send } from "../page/form.js";
+import { $, field, form, query, save, send } from "../page/form.js";
 import { groupPicker } from "../page/grouppicker.js";
 import { list } from "../page/list.js";
 import { attempt, button, choice, confirmAction, get, mark, openListing, reload } from "../page/listing.js";
@@ -73,6 +73,6 @@ openListing({
     add: () => edit(),
     change: (name) => edit(rows.rows.find((one) => one.name === name)),
     remove: (name) => confirmAction(name, "presence.remove-why", "presence.remove", () => remove({ name })),
-    export: () => attempt(() => save("presence/table", "users.csv")),
+    export: () => attempt(() => save(query("presence/table", rows.filter()), "users.csv")),
   },
 });

@@ -162,6 +162,12 @@ class AuditRoutesTest {
                                         .body());
         assertEquals(1, second.path("records").size());
         assertTrue(server.get("/audit?text=FALLBACK").body().contains("fallback"));
+        String chinese =
+                server.send(
+                                server.operator("/audit?text=%E5%9B%9E%E5%88%87")
+                                        .header("Accept-Language", "zh-CN"))
+                        .body();
+        assertTrue(chinese.contains("nms/fallback") && !chinese.contains("nms/recover"), chinese);
         for (String wrong : List.of("since=yesterday", "after=x", "limit=0")) {
             assertEquals(400, server.get("/audit?" + wrong).statusCode(), wrong);
         }

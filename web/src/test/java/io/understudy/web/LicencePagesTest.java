@@ -45,6 +45,37 @@ class LicencePagesTest {
                         .formatted(JSON.valueToTree(text), field));
     }
 
+    private static void enterName(Browser browser, String name) {
+        browser.value("document.getElementById('ask-name').select()");
+        browser.type(name);
+        browser.press(Browser.Key.ENTER);
+    }
+
+    @Test
+    void aTakenNameIsCorrectedInTheSameFormAndAnAccountIsRenamedAndDeleted() throws Exception {
+        try (BusyLicences licences = new BusyLicences(data);
+                OpenConsole console = OpenConsole.in(data)) {
+            Browser browser = console.browser();
+            browser.click("#accounts");
+            browser.click("[data-what=add]");
+            enterName(browser, "Network operations");
+            shows(browser, "already exists");
+            enterName(browser, "Lba");
+            browser.click("[data-what=edit]");
+            enterName(browser, " Network operations ");
+            shows(browser, "already exists");
+            enterName(browser, "Lab");
+            browser.until("document.getElementById('name').innerText === 'Lab'");
+            assertEquals("Lab", licences.server.named("Lab").path("name").asText());
+            browser.click("[data-what=delete]");
+            shows(browser, "Remove Lab?");
+            browser.look("licence-account-deletion");
+            browser.click("#ask button.main");
+            browser.until(
+                    "location.search === '' && document.querySelectorAll('tbody tr').length === 2");
+        }
+    }
+
     @Test
     void anAdministratorGoesFromANewAccountToACentre() throws Exception {
         try (BusyLicences licences = new BusyLicences(data);

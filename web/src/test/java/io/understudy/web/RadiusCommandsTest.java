@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code aaa} and {@code import freeradius}, through REST and the database to the daemon. */
 @Tag("full")
@@ -78,6 +80,20 @@ class RadiusCommandsTest {
         command.awaitLogin("DOM\\eve", "second", true, "Tunnel-Private-Group-Id = 30");
         command.run("radius users remove DOM\\eve");
         assertContains(command.run(1, "", "radius users show DOM\\eve"), "NOT_FOUND");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "users add twice, --vlan 7, --vlan 8, users show twice",
+        "clients add 127.9.1.1, --name first, --name second, clients list 127.9.1.1",
+        "device-groups add twice, --device 127.9.1.2, --device 127.9.1.3, device-groups list"
+    })
+    void addingAgainChangesNothing(String add, String first, String second, String show) {
+        command.run(0, "sixteen letters.", "radius " + add + " " + first);
+        String before = command.run("radius " + show);
+        assertContains(
+                command.run(1, "sixteen letters!", "radius " + add + " " + second), "NAME_TAKEN");
+        assertEquals(before, command.run("radius " + show));
     }
 
     @Test

@@ -3,23 +3,18 @@ package io.understudy.ejb.devices;
 import io.understudy.ejb.devices.view.InventoryFilter;
 import io.understudy.ejb.management.AddressSortKey;
 import io.understudy.ejb.management.BuiltInService;
-import io.understudy.ejb.management.Jdbc;
 import io.understudy.ejb.management.ServiceDatabase;
 import io.understudy.ejb.management.SortOrder;
-import io.understudy.part.control.ServiceException;
 import io.understudy.part.sheet.SheetWriter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.TypedQuery;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Stores and searches devices. */
 @ApplicationScoped
@@ -32,8 +27,6 @@ public class InventoryRepository {
                 AND (:text = '' OR LOCATE(:text, LOWER(CONCAT(d.address, ' ', d.name, ' ', d.kind,
                     ' ', d.softwareVersion, ' ', COALESCE(d.note, '')))) > 0)
             """;
-
-    private static final int EXPORT_FETCH_SIZE = 1_000;
 
     @Inject
     @ServiceDatabase(BuiltInService.DEVICES)
@@ -121,9 +114,9 @@ public class InventoryRepository {
                 .executeUpdate();
     }
 
-    /** Writes all devices by name. A cursor sorts once, whereas pages would sort for each page. */
-    public void export(SheetWriter writer) throws ServiceException {
-        List<String> headings =
+    /** Writes the matching devices by name, without loading them as entities. */
+    public void export(InventoryFilter filter, SheetWriter writer) {
+        writer.add(
                 List.of(
                         "address",
                         "name",
@@ -133,31 +126,13 @@ public class InventoryRepository {
                         "state",
                         "note",
                         "port",
-                        "encoding");
-        String sql =
-                "SELECT address, name, kind, version, groupname, state, note, port,"
-                        + " coalesce(encoding, 'UTF-8') FROM understudy_device ORDER BY lower(name), id";
-        writer.add(headings);
-        Jdbc.run(
-                entityManager,
-                connection -> {
-                    try (PreparedStatement select = connection.prepareStatement(sql)) {
-                        select.setFetchSize(EXPORT_FETCH_SIZE);
-                        try (ResultSet rows = select.executeQuery()) {
-                            while (rows.next()) {
-                                writer.add(cells(rows, headings.size()));
-                            }
-                        }
-                    }
-                    return null;
-                });
-    }
-
-    private static List<String> cells(ResultSet row, int columns) throws SQLException {
-        List<String> cells = new ArrayList<>();
-        for (int column = 1; column <= columns; column++) {
-            cells.add(row.getString(column));
+                        "encoding"));
+        String jpql =
+                "SELECT d.address, d.name, d.kind, d.softwareVersion, d.groupName, d.state, d.note, d.port, COALESCE(d.encoding, 'UTF-8') "
+                        + MATCHING
+                        + " ORDER BY LOWER(d.name), d.id";
+        for (Object[] row : query(jpql, Object[].class, filter).getResultList()) {
+            writer.add(Stream.of(row).map(cell -> Objects.toString(cell, "")).toList());
         }
-        return cells;
     }
 }

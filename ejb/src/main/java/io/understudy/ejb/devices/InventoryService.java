@@ -55,8 +55,8 @@ public class InventoryService {
 
     /** Writes all devices, without credentials. */
     @ReadOnly
-    public void export(SheetWriter writer) throws ServiceException {
-        devices.export(writer);
+    public void export(InventoryFilter filter, SheetWriter writer) throws ServiceException {
+        devices.export(filter, writer);
     }
 
     public InventoryDevice create(@NotNull(message = "part-body-wrong") InventoryRequest request)

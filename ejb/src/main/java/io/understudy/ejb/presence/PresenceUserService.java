@@ -54,6 +54,11 @@ public class PresenceUserService {
         return save(new PresenceUserEntity(key), null, request);
     }
 
+    @ReadOnly
+    public PresenceUser find(String name) throws ServiceException {
+        return views(List.of(existing(name))).get(0);
+    }
+
     /** Changes a user. A new password ends the user's sessions. */
     public PresenceUser update(
             String name, @NotNull(message = "part-body-wrong") PresenceUserRequest request)
@@ -68,16 +73,19 @@ public class PresenceUserService {
         users.remove(existing(name), domain());
     }
 
-    /** Writes all users, each with the address that the user's client needs. */
+    /**
+     * Writes the users that {@link #search} finds, each with the address that the user's client
+     * needs.
+     */
     @ReadOnly
-    public void export(SheetWriter table) throws ServiceException {
+    public void export(String text, String home, SheetWriter table) throws ServiceException {
         Map<String, String> addresses = new HashMap<>();
-        servers.homes().forEach(home -> addresses.put(home.name(), home.address()));
+        servers.homes().forEach(one -> addresses.put(one.name(), one.address()));
         table.add(List.of("name", "home", "homed at", "server", "groups", "blocked"));
         String after = "";
         List<PresenceUserEntity> page;
         do {
-            page = users.search("", "", SortOrder.of("name"), after, EXPORT_PAGE);
+            page = users.search(key(text), home, SortOrder.of("name"), after, EXPORT_PAGE);
             for (PresenceUserEntity user : page) {
                 table.add(
                         List.of(

@@ -297,12 +297,12 @@ class InventoryServiceTest {
     }
 
     @Test
-    void anExportOfSeveralFetchesIsCompleteAndImportsUnchanged() throws Exception {
+    void aLargeExportIsCompleteAndImportsUnchanged() throws Exception {
         postgres.query(
                 "INSERT INTO understudy_device (address, port, name)"
                         + " SELECT '10.80.1.1', n, 'switch-' || n FROM generate_series(1, 2001) n");
         StringWriter csv = new StringWriter();
-        inventory.export(new SheetWriter(csv));
+        inventory.export(new InventoryFilter("", "", ""), new SheetWriter(csv));
 
         assertEquals(2001, importCsv(csv.toString()).same());
     }

@@ -72,13 +72,16 @@ public class NasResource {
         return devices.list(orEmpty(text), order, orEmpty(after), pageSize(limit));
     }
 
-    /** Exports all RADIUS clients as CSV. */
+    /** Exports RADIUS clients as CSV. */
     @GET
     @Needs(AaaPermissions.CHANGE_DEVICES)
-    @Operation(summary = "Export all RADIUS clients as CSV, without secrets")
+    @Operation(summary = "Export the matching RADIUS clients as CSV, without secrets")
     @Produces("text/csv;charset=UTF-8;qs=0.5")
-    public InputStream export() throws ServiceException {
-        return CsvExport.of(devices::export);
+    public InputStream export(
+            @Parameter(description = "Part of the address, name or note") @QueryParam("text")
+                    String text)
+            throws ServiceException {
+        return CsvExport.of(writer -> devices.export(orEmpty(text), writer));
     }
 
     /** Creates a RADIUS client. */

@@ -82,9 +82,19 @@ public class InventoryResource {
     @GET
     @Produces("text/csv;charset=UTF-8;qs=0.5")
     @Needs(DevicePermissions.CHANGE)
-    @Operation(summary = "Export all devices as CSV, without secrets; the export is audited")
-    public InputStream export() throws ServiceException {
-        return CsvExport.of(inventory::export);
+    @Operation(
+            summary = "Export the matching devices as CSV, without secrets; the export is audited")
+    public InputStream export(
+            @Parameter(description = "Part of the address, name, kind, version or note")
+                    @QueryParam("text")
+                    String text,
+            @Parameter(description = "The name of a group") @QueryParam("group") String group,
+            @Parameter(description = "ONE_SERVER, DIFFERS, TROUBLE, AS_WANTED or UNCHECKED")
+                    @QueryParam("state")
+                    String state)
+            throws ServiceException {
+        InventoryFilter filter = new InventoryFilter(text, group, state);
+        return CsvExport.of(writer -> inventory.export(filter, writer));
     }
 
     @GET

@@ -111,10 +111,26 @@ public class LicenceAccountResource {
     @Path("{id}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Needs(LicencePermissions.CHANGE)
-    @Operation(summary = "Change an account's note, close it for new registrations, or reopen it")
+    @Operation(
+            summary =
+                    "Change an account's name or note, close it for new registrations, or reopen it")
     public AccountContents update(@PathParam("id") long id, LicenceAccountRequest body)
             throws RefusedException, ServiceException {
         return audited(holders(), accounts.update(callers.of(security), id, body));
+    }
+
+    @DELETE
+    @Path("{id}")
+    @Needs(LicencePermissions.CHANGE)
+    @Operation(
+            summary =
+                    "Delete an account without entitlements and products, with its tokens and roles")
+    public AccountContents delete(@PathParam("id") long id)
+            throws RefusedException, ServiceException {
+        AccountContents deleted =
+                holders().withoutRemoved(accounts.delete(callers.of(security), id));
+        RecordedChange.note(request, auditFields(deleted), null, "");
+        return deleted;
     }
 
     @POST

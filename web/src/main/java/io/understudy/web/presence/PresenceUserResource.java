@@ -100,9 +100,11 @@ public class PresenceUserResource {
             PresenceUserRequest order,
             @Context HttpServletRequest request)
             throws ServiceException {
+        PresenceUser before = users.find(name);
         PresenceUser changed = users.update(name, order);
         if (order.disabled() != null) {
-            AuditNote.change(request, "", "disabled=" + changed.disabled());
+            AuditNote.change(
+                    request, "disabled=" + before.disabled(), "disabled=" + changed.disabled());
         }
         return changed;
     }
@@ -117,14 +119,21 @@ public class PresenceUserResource {
         return Map.of("name", name);
     }
 
-    /** Returns all users. */
+    /** Exports users. */
     @GET
     @Path("table")
     @Produces("text/csv;charset=UTF-8")
     @Needs(PresencePermissions.CHANGE)
-    @Operation(summary = "All users with their homes' addresses as CSV; the export is recorded")
-    public InputStream table() throws ServiceException {
-        return CsvExport.of(users::export);
+    @Operation(
+            summary =
+                    "The matching users with their homes' addresses as CSV; the export is recorded")
+    public InputStream table(
+            @Parameter(description = "In the name") @QueryParam("text") @DefaultValue("")
+                    String text,
+            @Parameter(description = "An instance") @QueryParam("home") @DefaultValue("")
+                    String home)
+            throws ServiceException {
+        return CsvExport.of(table -> users.export(text, home, table));
     }
 
     /** Says what a spreadsheet would change, or brings it in. */

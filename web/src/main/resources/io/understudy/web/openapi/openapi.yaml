@@ -174,7 +174,7 @@ paths:
                 format: "binary"
         default:
           $ref: "#/components/responses/Problem"
-      description: "With `Accept: text/csv`, which needs `aaa.devices.change`: Export all RADIUS clients as CSV, without secrets."
+      description: "With `Accept: text/csv`, which needs `aaa.devices.change`: Export the matching RADIUS clients as CSV, without secrets."
     post:
       tags:
       - "aaa"
@@ -2983,7 +2983,7 @@ paths:
                 format: "binary"
         default:
           $ref: "#/components/responses/Problem"
-      description: "With `Accept: text/csv`, which needs `devices.change`: Export all devices as CSV, without secrets; the export is audited."
+      description: "With `Accept: text/csv`, which needs `devices.change`: Export the matching devices as CSV, without secrets; the export is audited."
     post:
       tags:
       - "devices"
@@ -4824,7 +4824,7 @@ paths:
       tags:
       - "licences"
       operationId: "licenceAccountUpdate"
-      summary: "Change an account's note, close it for new registrations, or reopen it"
+      summary: "Change an account's name or note, close it for new registrations, or reopen it"
       x-permission: "licences.change"
       parameters:
       - name: "id"
@@ -4839,6 +4839,28 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/AccountEntry"
+      responses:
+        "200":
+          description: "Success"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountContents"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      tags:
+      - "licences"
+      operationId: "licenceAccountDelete"
+      summary: "Delete an account without entitlements and products, with its tokens and roles"
+      x-permission: "licences.change"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "integer"
+          format: "int64"
       responses:
         "200":
           description: "Success"
@@ -6883,8 +6905,21 @@ paths:
       tags:
       - "presence"
       operationId: "presenceUserTable"
-      summary: "All users with their homes' addresses as CSV; the export is recorded"
+      summary: "The matching users with their homes' addresses as CSV; the export is recorded"
       x-permission: "presence.change"
+      parameters:
+      - name: "text"
+        in: "query"
+        description: "In the name"
+        schema:
+          type: "string"
+          default: ""
+      - name: "home"
+        in: "query"
+        description: "An instance"
+        schema:
+          type: "string"
+          default: ""
       responses:
         "200":
           description: "Success"

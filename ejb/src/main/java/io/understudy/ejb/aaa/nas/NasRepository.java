@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -50,6 +51,15 @@ public class NasRepository {
                 .setFirstResult(offset)
                 .setMaxResults(limit)
                 .getResultList();
+    }
+
+    /** Returns the addresses of all matches of {@link #search}. */
+    public Set<String> addresses(String text) {
+        return Set.copyOf(
+                entityManager
+                        .createQuery("SELECT n.address" + MATCHING, String.class)
+                        .setParameter("text", text)
+                        .getResultList());
     }
 
     /** Counts the matches of {@link #search}. */

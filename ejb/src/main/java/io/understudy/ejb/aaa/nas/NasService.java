@@ -15,6 +15,7 @@ import jakarta.inject.Inject;
 import jakarta.validation.constraints.NotNull;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Manages the network access servers that may send RADIUS and TACACS+ requests. */
 @Stateless
@@ -68,11 +69,20 @@ public class NasService {
         return before;
     }
 
-    /** Writes all entries, without secrets, in the format that an import reads. */
+    /**
+     * Writes the entries that {@link #list} finds, without secrets, in the format that an import
+     * reads.
+     */
     @ReadOnly
-    public void export(SheetWriter writer) throws ServiceException {
+    public void export(String text, SheetWriter writer) throws ServiceException {
+        Set<String> matching = repository.addresses(text);
         writer.add(NasSheet.EXPORT_COLUMNS);
-        repository.forEach(nas -> writer.add(NasSheet.exportRow(nas)));
+        repository.forEach(
+                nas -> {
+                    if (matching.contains(nas.address())) {
+                        writer.add(NasSheet.exportRow(nas));
+                    }
+                });
     }
 
     private NasValues edit(NasValues current, NasRequest request) throws ServiceException {

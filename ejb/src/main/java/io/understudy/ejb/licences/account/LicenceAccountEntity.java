@@ -21,7 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/** A customer or department. It is closed, not deleted, because site and centre keep its name. */
+/** A customer or department. A site and its centre know it by its name. */
 @Entity
 @Table(name = "understudy_licence_account")
 public class LicenceAccountEntity {
@@ -69,11 +69,12 @@ public class LicenceAccountEntity {
     }
 
     String version() {
-        return Versions.of(note, closed);
+        return Versions.of(name, note, closed);
     }
 
     /** Changes the values that are not null. */
-    void update(String newNote, Boolean newClosed) {
+    void update(String newName, String newNote, Boolean newClosed) {
+        name = Objects.requireNonNullElse(newName, name);
         note = Objects.requireNonNullElse(newNote, note);
         closed = Objects.requireNonNullElse(newClosed, closed);
         sentInRequest = null;

@@ -7,6 +7,7 @@ import io.understudy.ejb.management.ServiceDatabase;
 import io.understudy.ejb.management.SortOrder;
 import io.understudy.licences.view.ProductStanding;
 import io.understudy.part.control.ServiceException;
+import io.understudy.part.store.BoundSql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -27,6 +28,22 @@ public class LicenceAccountRepository {
             FROM
                     + " WHERE LOCATE(LOWER(:text), LOWER(FUNCTION('concat_ws', ' ', a.name, s.name, a.note))) > 0";
     private static final String AT_SITE = FROM + " WHERE COALESCE(s.name, '') = :site";
+
+    private static final List<String> LOCKS =
+            List.of(
+                    "SELECT id FROM understudy_licence_token WHERE account = ? FOR UPDATE",
+                    "SELECT id FROM understudy_licence_account WHERE id = ? FOR UPDATE");
+
+    private static final String USES =
+            "SELECT (SELECT count(*) FROM understudy_licence_entitlement WHERE account = ?)"
+                    + " + (SELECT count(*) FROM understudy_licence_registration WHERE account = ? AND state = 'ACTIVE')";
+
+    private static final List<String> DELETIONS =
+            List.of(
+                    "DELETE FROM understudy_licence_report WHERE identity IN (SELECT identity FROM understudy_licence_registration WHERE account = ?)",
+                    "DELETE FROM understudy_licence_registration WHERE account = ?",
+                    "DELETE FROM understudy_licence_token WHERE account = ?",
+                    "DELETE FROM understudy_licence_account WHERE id = ?");
 
     @Inject
     @ServiceDatabase(BuiltInService.LICENCES)
@@ -90,6 +107,29 @@ public class LicenceAccountRepository {
     public void add(LicenceAccountEntity account) {
         entityManager.persist(account);
         entityManager.flush();
+    }
+
+    /**
+     * Deletes an account with its tokens, roles and former products.
+     *
+     * @return false, with nothing deleted, if it has an entitlement or a registered product
+     */
+    public boolean deleteUnused(long id) throws ServiceException {
+        return Jdbc.run(
+                entityManager,
+                connection -> {
+                    // In the order in which a registration takes its locks.
+                    for (String lock : LOCKS) {
+                        BoundSql.all(connection, lock, row -> row.getLong(1), id);
+                    }
+                    if (BoundSql.number(connection, USES, id, id) > 0) {
+                        return false;
+                    }
+                    for (String deletion : DELETIONS) {
+                        BoundSql.change(connection, deletion, id);
+                    }
+                    return true;
+                });
     }
 
     /** Returns the usage by account ID, calculated as for the responses to products. */

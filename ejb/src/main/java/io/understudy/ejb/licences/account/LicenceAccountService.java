@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lists, creates and updates licence accounts. */
+/** Lists, creates, updates and deletes licence accounts. */
 @Stateless
 @Manages(BuiltInService.LICENCES)
 public class LicenceAccountService {
@@ -82,17 +82,14 @@ public class LicenceAccountService {
             throw LicenceErrors.invalid(
                     "licences-accounts-many", LicenceAccountRepository.MAX_ACCOUNTS);
         }
-        if (accounts.existsAtSite(siteName, name)) {
-            throw new ServiceException(
-                    ServiceException.Kind.NAME_TAKEN, "licences-account-taken", name);
-        }
+        requireFree(siteName, name);
         LicenceAccountEntity account = new LicenceAccountEntity(site.orElse(null), name, note);
         accounts.add(account);
         settings.synchroniseSoon();
         return assembler.snapshot(account).contents();
     }
 
-    /** Changes an account's note, closes it or reopens it. */
+    /** Changes an account's name or note, closes it or reopens it. */
     public LicenceChange<AccountSnapshot> update(
             AccountCaller caller,
             long id,
@@ -100,13 +97,45 @@ public class LicenceAccountService {
             throws ServiceException {
         LicenceAccountEntity account = authorizer.require(caller, id, AccountRole.ADMINISTRATOR);
         LicenceFields fields = new LicenceFields(0);
+        String name =
+                request.name() == null ? account.name() : fields.needed("name", request.name());
         String note = request.note() == null ? null : fields.remark("note", request.note());
         fields.check();
         account.requireLocal();
         Versions.check(request.version(), account.version(), account.name());
+        if (!name.equals(account.name())) {
+            requireNoCentre(account);
+            requireFree("", name);
+        }
         AccountSnapshot before = assembler.snapshot(account);
-        account.update(note, request.closed());
+        account.update(name, note, request.closed());
         settings.synchroniseSoon();
         return new LicenceChange<>(before, assembler.snapshot(account));
+    }
+
+    /** Deletes an account without entitlements and products, and returns what it was. */
+    public AccountSnapshot delete(AccountCaller caller, long id) throws ServiceException {
+        LicenceAccountEntity account = authorizer.require(caller, id, AccountRole.ADMINISTRATOR);
+        account.requireLocal();
+        requireNoCentre(account);
+        AccountSnapshot before = assembler.snapshot(account);
+        if (!accounts.deleteUnused(id)) {
+            throw LicenceErrors.invalid("licences-account-in-use", account.name());
+        }
+        return before;
+    }
+
+    private void requireFree(String site, String name) throws ServiceException {
+        if (accounts.existsAtSite(site, name)) {
+            throw new ServiceException(
+                    ServiceException.Kind.NAME_TAKEN, "licences-account-taken", name);
+        }
+    }
+
+    /** The centre's next answer would bring the account back under its former name. */
+    private void requireNoCentre(LicenceAccountEntity account) throws ServiceException {
+        if (settings.centre().isPresent()) {
+            throw LicenceErrors.invalid("licences-account-at-centre", account.name());
+        }
     }
 }
