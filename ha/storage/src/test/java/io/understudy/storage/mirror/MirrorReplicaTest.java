@@ -100,6 +100,33 @@ class MirrorReplicaTest {
         alpha.run("cmp " + alpha.image() + " " + beta.image() + "; e2fsck -fn " + alpha.image());
     }
 
+    /** BIND commits to its journal in this way, and does not load a zone with half a commit. */
+    @Test
+    void aFailoverShowsAllPagesOfOneFsyncOrNone() throws Exception {
+        String writer =
+                """
+                import itertools, os
+                journal = os.open("srv/data/journal", os.O_RDWR)
+                os.posix_fadvise(journal, 0, 0, os.POSIX_FADV_DONTNEED)
+                os.posix_fadvise(journal, 0, 0, os.POSIX_FADV_RANDOM)
+                for number in itertools.count():
+                    for page in range(16):
+                        os.pwrite(journal, b"%8d\\n" % number, page << 21)
+                    os.fdatasync(journal)
+                """;
+        alpha.run("head -c 32M /dev/zero >srv/data/journal; sync srv/data/journal srv/data");
+        for (int epoch = 2; epoch < 10; epoch++) {
+            TestMirror active = epoch % 2 == 0 ? alpha : beta;
+            TestMirror standby = epoch % 2 == 0 ? beta : alpha;
+            active.run("timeout 30 python3 -c '" + writer + "' >/dev/null 2>&1 & sleep 0.5");
+            active.signal("KILL");
+            active.await(facts -> facts.role() == DatabaseRole.FAILED);
+            standby.lead(epoch);
+            assertEquals("1", standby.run("tr -d '\\0' <srv/data/journal | uniq | wc -l"));
+            active.follow(standby, epoch, 0);
+        }
+    }
+
     @Test
     void whatWasSyncedSurvivesAKillWithItsOwnersAndTheFormerPrimaryCatchesUp() throws Exception {
         alpha.run(

@@ -25,6 +25,7 @@ public final class Copy {
     private final ByteBuffer slot;
     private final ByteBuffer hashed;
     private final ByteBuffer preserved;
+    private final ByteBuffer heldWrites;
     private final MessageDigest digest;
     private final byte[] hashOfZeros;
     private final AtomicLong replayed = new AtomicLong();
@@ -44,6 +45,7 @@ public final class Copy {
         ranges = new ActiveRanges(layout);
         hashed = Layout.buffer(layout.chunk());
         preserved = Layout.buffer(layout.chunk());
+        heldWrites = Layout.buffer(layout.chunk());
         hashOfZeros = digest.digest(new byte[layout.chunk()]);
         slot = Layout.buffer(2 * CopyState.BYTES);
         stateFile.allocate(slot.capacity());
@@ -75,6 +77,11 @@ public final class Copy {
 
     ActiveRanges ranges() {
         return ranges;
+    }
+
+    /** Returns the memory in which a standby holds writes, for one connection at a time. */
+    ByteBuffer heldWrites() {
+        return heldWrites;
     }
 
     RedoLog redo() {

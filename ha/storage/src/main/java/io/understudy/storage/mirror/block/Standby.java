@@ -1,5 +1,8 @@
 package io.understudy.storage.mirror.block;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
@@ -8,11 +11,17 @@ import java.nio.ByteBuffer;
  * Applies what the primary sends on one connection, in order. A catch-up is collected beside the
  * image and then applied whole, so the image is always in a state that the primary once had, or is
  * recorded as unusable. For one thread.
+ *
+ * <p>Small writes are held until the next flush, and are dropped with the connection. A failover
+ * then shows all pages of an application's fsync or none. A disk does not promise that, but BIND's
+ * journal, for one, is unreadable if only the first is written.
  */
 public final class Standby {
 
     private final Copy copy;
     private final Link link;
+    private final ByteBuffer room;
+    private final List<Message> held = new ArrayList<>();
     private boolean welcomed;
     private boolean collecting;
     private boolean mayCollect;
@@ -32,6 +41,7 @@ public final class Standby {
         this.copy = copy;
         this.link = link;
         this.mayCollect = mayCollect;
+        this.room = copy.heldWrites().clear();
         copy.redo().discard();
         link.send(new Message(Message.Type.HELLO, epoch, copy.state().bytes()));
     }
@@ -54,6 +64,9 @@ public final class Standby {
                 && message.type() != Message.Type.WELCOME
                 && message.type() != Message.Type.PING) {
             throw new ProtocolException(message.type() + " before the welcome");
+        }
+        if (message.type() != Message.Type.WRITE && message.type() != Message.Type.PING) {
+            applyHeld();
         }
         switch (message.type()) {
             case WELCOME -> welcome(CopyState.read(message.data()));
@@ -103,16 +116,29 @@ public final class Standby {
     }
 
     private void write(Message message) throws IOException {
+        int length = message.data().limit();
         if (collecting) {
             copy.redo().append(message);
+        } else if (length <= room.remaining()) {
+            ByteBuffer kept = room.slice(room.position(), length);
+            room.put(message.data().slice(0, length));
+            held.add(new Message(Message.Type.WRITE, message.number(), kept));
         } else {
-            copy.ranges()
-                    .hold(
-                            message.number(),
-                            message.data().limit(),
-                            false,
-                            () -> copy.apply(message));
+            applyHeld();
+            apply(message);
         }
+    }
+
+    private void applyHeld() throws IOException {
+        for (Message write : held) {
+            apply(write);
+        }
+        held.clear();
+        room.clear();
+    }
+
+    private void apply(Message write) throws IOException {
+        copy.ranges().hold(write.number(), write.data().limit(), false, () -> copy.apply(write));
     }
 
     private void checkpoint(Message message) throws IOException {

@@ -68,7 +68,10 @@ final class TlsLink implements Link, Closeable {
         try {
             if (isOpen()) {
                 message.write(out, buffers.sent());
-                out.flush();
+                // The standby would only hold a write until the next message.
+                if (message.type() != Message.Type.WRITE) {
+                    out.flush();
+                }
             }
         } catch (IOException broken) {
             close();
