@@ -25,6 +25,8 @@ public final class WebChat implements AutoCloseable {
 
     public void logIn(String user) {
         browser.size(1440, 900);
+        browser.value(
+                "document.querySelectorAll('#converse-login [name=jid], #converse-login [type=password]').forEach((one) => { one.value = ''; })");
         type("#converse-login [name=jid]", user);
         type("#converse-login [type=password]", ChatSite.PASSWORD);
         browser.press(Browser.Key.ENTER);
@@ -87,7 +89,6 @@ public final class WebChat implements AutoCloseable {
         String input = "document.querySelector('" + selector + ":enabled')";
         browser.until(input);
         browser.value(input + ".focus()");
-        browser.value(input + ".select()");
         browser.type(text);
     }
 
