@@ -73,6 +73,19 @@ function keepMessages(client) {
 }
 
 /**
+ * At the end of a session or a refused login, Converse clears its storage, and the login form with it.
+ * @param {any} client Converse's object for plugins
+ */
+function keepLoginForm(client) {
+  client.api.listen.on("disconnected", () => {
+    const { chatboxes } = client.state;
+    if (!chatboxes.get("controlbox")) {
+      chatboxes.add(new client.exports.ControlBox({ id: "controlbox" }));
+    }
+  });
+}
+
+/**
  * Converse calls every refused login a wrong password.
  * @param {any} client Converse's object for plugins
  */
@@ -105,6 +118,9 @@ converse.plugins.add("understudy", {
   initialize() {
     keepMessages(this._converse);
     explainDisabledAccount(this._converse);
+    keepLoginForm(this._converse);
+    // Nothing of the user stays in the page's memory.
+    this._converse.api.listen.on("logout", () => location.reload());
   },
 });
 converse.initialize({

@@ -36,7 +36,7 @@ public final class WebChat implements AutoCloseable {
     public void logOut() {
         browser.until("!document.querySelector('.toggle-omemo')");
         browser.value(
-                "void customElements.get('converse-user-settings-modal').prototype.logOut.call({ close() {} })");
+                "void customElements.get('converse-profile-modal').prototype.logOut.call({ close() {} })");
         browser.click(".modal.show [type=submit]");
         browser.until("document.querySelector('#converse-login')");
         browser.until("!/hello|scram/.test(JSON.stringify([localStorage, sessionStorage]))");
