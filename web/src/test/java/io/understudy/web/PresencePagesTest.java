@@ -76,7 +76,7 @@ class PresencePagesTest {
             browser.click("[data-what=add]");
             browser.type("Night.Shift");
             browser.press(Browser.Key.ENTER);
-            browser.until("document.getElementById('ask-problem').innerText.includes('password')");
+            browser.until("document.querySelector('#ask-password[aria-invalid]')");
             browser.value(
                     "document.getElementById('ask-password').value = '%s'"
                             .formatted(ChatSite.PASSWORD));

@@ -1,5 +1,8 @@
 package io.understudy.systemtests;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
 import static io.understudy.systemtests.Layout.ALPHA;
 
 import io.understudy.systemtests.lab.Lab;
@@ -32,11 +35,18 @@ enum WideAccess {
         return open;
     }
 
+    /** Connects from the client's host. */
     static Connection connectInClearText(UpgradeSite site) throws SQLException {
-        return DriverManager.getConnection(
-                "jdbc:postgresql://" + Lab.VIRTUAL_4 + "/radius?sslmode=disable",
-                "radius",
-                site.quickStart().password());
+        String url = "jdbc:postgresql://" + Lab.VIRTUAL_4 + "/radius?sslmode=disable";
+        String password = site.quickStart().password();
+        FutureTask<Connection> connection =
+                new FutureTask<>(() -> DriverManager.getConnection(url, "radius", password));
+        site.hosts().lab().place(BareHosts.CLIENT).run(connection);
+        try {
+            return connection.get();
+        } catch (ExecutionException | InterruptedException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
     }
 
     private boolean isOpen(UpgradeSite site) {
