@@ -1,8 +1,5 @@
 package io.understudy.systemtests;
 
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-
 import static io.understudy.systemtests.Layout.ALPHA;
 
 import io.understudy.systemtests.lab.Lab;
@@ -11,6 +8,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /** What the defaults of 1.1.0 admit at the quick start's pair, and an upgrade closes. */
 enum WideAccess {

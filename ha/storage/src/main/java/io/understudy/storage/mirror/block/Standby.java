@@ -1,11 +1,10 @@
 package io.understudy.storage.mirror.block;
 
-import java.util.ArrayList;
-import java.util.List;
-
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Applies what the primary sends on one connection, in order. A catch-up is collected beside the
