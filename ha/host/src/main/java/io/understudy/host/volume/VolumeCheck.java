@@ -32,7 +32,7 @@ final class VolumeCheck implements AutoCloseable {
      * failed: a volume may become read-only between any two.
      */
     private static final String SCRIPT =
-            "exec 2>&1; f=$1/.understudy-$2; while read -r what; do bad=0; if [ \"$what\" = space ];"
+            "exec 2>&1; umask 077; f=$1/.understudy-$2; while read -r what; do bad=0; if [ \"$what\" = space ];"
                     + " then stat -f -c 'space %S %b %f %a' -- \"$1\" || bad=1; fi; if [ $bad = 0 ];"
                     + " then dd if=/dev/zero of=\"$f\" bs=16384 count=1 conv=fsync || bad=1; rm -f --"
                     + " \"$f\" || bad=1; fi; echo \"end $bad\"; done";
