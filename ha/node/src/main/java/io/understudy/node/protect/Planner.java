@@ -25,7 +25,7 @@ import io.understudy.node.hostcheck.HostCheck;
 import io.understudy.node.paths.UsedPaths;
 import io.understudy.node.survey.HostDifferences;
 import io.understudy.node.survey.HostDifferences.Difference;
-import io.understudy.storage.mariadb.MariaDbInspection;
+import io.understudy.storage.registry.TableConversion;
 import io.understudy.text.Phrase;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class Planner {
     private final String version;
     private final Draft draft = new Draft();
     private final List<Sentence> notices = new ArrayList<>();
-    private final List<String> conversions = new ArrayList<>();
+    private final List<TableConversion> conversions = new ArrayList<>();
     private final String application;
     private final List<String> missingOnStandby = new ArrayList<>();
 
@@ -66,7 +66,6 @@ final class Planner {
      * A plan, and what is needed to carry it out.
      *
      * @param before the instance that is extended, or null
-     * @param conversions conditions in SQL for MariaDB's tables that become InnoDB
      * @param createsPaths whether the standby lacks some of the replicated paths
      * @param version of the configuration that it builds on
      */
@@ -74,7 +73,7 @@ final class Planner {
             ProtectionPlan plan,
             ObjectNode group,
             ObjectNode before,
-            List<String> conversions,
+            List<TableConversion> conversions,
             boolean createsPaths,
             String version) {}
 
@@ -371,13 +370,13 @@ final class Planner {
         if (!tables.isEmpty()
                 && tables.stream()
                         .allMatch(table -> table.matches(draft.memorySchema + "\\.\\w+"))) {
-            conversions.add("engine = 'MEMORY'");
+            conversions.add(TableConversion.MEMORY);
             draft.warn("protect.converts", String.join(", ", tables));
             return;
         }
         Optional<Phrase> myIsam = problem.problem().find("adopt.myisam-tables");
         if (myIsam.isPresent()) {
-            conversions.add(MariaDbInspection.CONVERTIBLE);
+            conversions.add(TableConversion.MYISAM);
             draft.warn("protect.converts", myIsam.get().values().get(0));
             return;
         }

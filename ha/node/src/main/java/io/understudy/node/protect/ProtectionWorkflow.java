@@ -22,8 +22,8 @@ import io.understudy.node.recovery.InstanceLoop;
 import io.understudy.node.service.BuiltInServices;
 import io.understudy.node.service.UnitGate;
 import io.understudy.os.process.CommandResult;
-import io.understudy.storage.mariadb.MariaDbInspection;
 import io.understudy.storage.mirror.MirrorReplica;
+import io.understudy.storage.registry.TableConversion;
 import io.understudy.text.Phrase;
 import io.understudy.text.PhrasedIOException;
 import java.io.IOException;
@@ -82,8 +82,8 @@ final class ProtectionWorkflow {
                         by,
                         null);
         added.forEach(service -> ((ObjectNode) service).put("critical", false));
-        for (String tables : planned.conversions()) {
-            require("ALTER TABLE", MariaDbInspection.conversion(tables).run(COMMAND_LIMIT));
+        for (TableConversion tables : planned.conversions()) {
+            require("ALTER TABLE", tables.command().run(COMMAND_LIMIT));
         }
         return begin(
                 change,
