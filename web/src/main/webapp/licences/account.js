@@ -111,7 +111,9 @@ export function accountClicks(again) {
       field("ask-note", "licences.note", { value: shown.account.note, maxlength: 160 }),
       h("label", { class: "check" }, h("input", { id: "ask-closed", type: "checkbox", checked: shown.account.closed }), t("licences.close"))],
     "licences.save", () => send("PUT", path(), {
-      name: $("ask-name").value, note: $("ask-note").value, closed: $("ask-closed").checked, version: shown.account.version,
+      // The version does not cover the name, so an unchanged one must not undo another's renaming.
+      name: $("ask-name").value === shown.account.name ? undefined : $("ask-name").value,
+      note: $("ask-note").value, closed: $("ask-closed").checked, version: shown.account.version,
     }), "ask-note"),
     entitle: (name) => asks(name ? "licences.change" : "licences.add-entitlement", entitlementFields(entitlement(name)),
       "licences.save", () => send("POST", path("/entitlements"), {

@@ -69,7 +69,7 @@ public class LicenceAccountEntity {
     }
 
     String version() {
-        return Versions.of(name, note, closed);
+        return Versions.of(note, closed);
     }
 
     /** Changes the values that are not null. */
