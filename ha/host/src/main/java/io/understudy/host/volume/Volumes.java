@@ -111,9 +111,14 @@ public final class Volumes implements AutoCloseable {
         return hold(volume + " " + interval, volume, interval);
     }
 
-    /** Watches the volume that holds {@code directory}; one check for all who ask about it. */
+    /**
+     * Watches the volume that holds {@code directory}; one check for all who ask about it. It
+     * writes to the parent if that is on the same volume, since the directory may go with its user.
+     */
     public Handle watchDevice(Path directory) {
-        Path there = existing(directory);
+        Path parent = existing(directory.toAbsolutePath().getParent());
+        Path own = existing(directory);
+        Path there = device(parent).equals(device(own)) ? parent : own;
         return hold(
                 "device " + device(there),
                 Probe.Volume.of(there.toString()),

@@ -298,4 +298,20 @@ class VolumesTest {
         assertEquals(Optional.of(SpaceLevel.SERIOUS), watch.at(90));
         assertEquals(Optional.of(SpaceLevel.NORMAL), watch.at(60));
     }
+
+    @Test
+    void aSharedCheckOutlivesTheDirectoryOfItsFirstUser() throws Exception {
+        watch(directory).close();
+        Path first = Files.createDirectory(directory.resolve("first"));
+        Volumes.Handle removed = volumes.watchDevice(first);
+        Volumes.Handle staying =
+                volumes.watchDevice(Files.createDirectory(directory.resolve("second")));
+        removed.close();
+        Files.move(first, directory.resolve("set-aside"));
+        VolumeState before = staying.state();
+
+        Wait.until("another check", LIMIT, () -> !staying.state().equals(before));
+
+        assertEquals(Optional.empty(), staying.state().problem());
+    }
 }
