@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** What the defaults of 1.1.0 admit at the quick start's pair, and an upgrade closes. */
+/** Kinds of access that 1.1.0 allows by default, and that an upgrade must deny. */
 enum WideAccess {
     DATABASE_IN_CLEAR_TEXT,
     HAZELCAST_FOR_ANY_ACCOUNT,
